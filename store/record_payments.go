@@ -152,42 +152,26 @@ func (o *outbox) notePaidAfterEnd(f *fold, appended []procedure.Event) error {
 		return err
 	}
 
-	ids, field := trail.FindPaidAfterEnd()
-	if err := o.dropWarningsOfOtherTasks(f, ids); err != nil {
+	// A corrected day may clear a payment. The correction itself is listed for auditors.
+	end := trail.CompareWithEnd()
+	if err := deleteWarnedPayments(o.tx, end.PaidInTime); err != nil {
 		return err
 	}
 
-	for _, id := range ids {
+	for _, id := range end.PaidAfter {
 		task, err := f.tasks.get(id)
 		if task == nil {
 			return err
 		}
 
 		paid := task.value.Task
-		reason := "「" + paid.Title + "」" + paid.Subject + "的付款日期晚于「" + money.TitleOf(*p, field) + "」"
+		reason := "「" + paid.Title + "」" + paid.Subject + "的付款日期晚于「" + money.TitleOf(*p, end.Field) + "」"
 		warned := record.WarnedPayment{Source: id, Reason: reason} // the task's id lists it only once
 		if err := o.addWarnedPayment(f, e, paid, warned, reason, headOfPayer(paid)); err != nil {
 			return err
 		}
 	}
 	return nil
-}
-
-// dropWarningsOfOtherTasks removes the payments that a corrected day has shown not to be after the end. The correction
-// itself is listed for auditors.
-func (o *outbox) dropWarningsOfOtherTasks(f *fold, paidAfterEnd []string) error {
-	items, err := f.tasks.allItems()
-	if err != nil {
-		return err
-	}
-
-	var lawful []string
-	for _, it := range items {
-		if task := it.value.Task; task.RecordsPayment() && !slices.Contains(paidAfterEnd, task.ID) {
-			lawful = append(lawful, task.ID)
-		}
-	}
-	return deleteWarnedPayments(o.tx, lawful)
 }
 
 // readMoneyTrail follows the money through the earlier events of a case and those that are being appended.

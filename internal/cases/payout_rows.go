@@ -183,7 +183,7 @@ func (r payoutReader) addObstacles(p *payout, due taskTransfer, all []taskTransf
 func (r payoutReader) findRefusal(due taskTransfer, all []taskTransfer) (returned transfer, isRefused bool) {
 	hasSameRecipient := func(other taskTransfer) bool {
 		was, is := r.readRecipient(other), r.readRecipient(due)
-		hasAccount := is.Account != "" && is.Account != emptyPayoutCell
+		hasAccount := !slices.Contains([]string{"", emptyPayoutCell, absentPayoutCell}, is.Account)
 		isSame := was.Payee == is.Payee && was.Bank == is.Bank && was.Account == is.Account
 		return isSame && (hasAccount || other.task.ID == due.task.ID)
 	}

@@ -93,11 +93,11 @@ func (s *Service) explainUnpayable(ctx context.Context, loaded Loaded, p payout)
 	if p.State != payments.Due {
 		return "", nil
 	}
-	if p.stopped != "" {
-		return p.stopped + "。退回的款项仍应发放的，请单独付款后在办件页「登记重新付款」；不应发放的，请登记「不再发放」", nil
-	}
 	if p.revoked != "" {
 		return p.revoked + "；确未付款的，请单独付款后在办件页登记", nil
+	}
+	if p.stopped != "" {
+		return p.stopped + "。退回的款项仍应发放的，请单独付款后在办件页「登记重新付款」；不应发放的，请登记「不再发放」", nil
 	}
 
 	t := p.task

@@ -177,7 +177,7 @@ func (t *Trail) follow(e procedure.Event) {
 
 // followCorrectedDay gives an approval or a first transfer the day that a correction names for it.
 func (t *Trail) followCorrectedDay(corrected procedure.CorrectedOpinion) {
-	if paid, hasPaid := t.transfers[corrected.Task]; hasPaid && !paid.isRepeat && corrected.Day != nil {
+	if paid, hasPaid := t.transfers[corrected.Task]; hasPaid && paid.repeats == nil && corrected.Day != nil {
 		paid.day = corrected.Day.Is
 		t.transfers[corrected.Task] = paid
 	}

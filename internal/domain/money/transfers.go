@@ -15,9 +15,9 @@ type transfer struct {
 	stage      string
 	day        calendar.Date
 	dueSince   time.Time
-	made       int   // the index of the event that has recorded it
-	isRepeat   bool  // it follows a return
-	returnedAt int64 // the event of its return, or 0 if it stands
+	made       int       // the index of the event that has recorded it
+	repeats    *transfer // the returned one that it follows, or nil
+	returnedAt int64     // the event of its return, or 0 if it stands
 }
 
 // PaysPeriodically reports whether a procedure has a paying stage that is repeated in each period.
@@ -51,9 +51,11 @@ func (t *Trail) followTransfer(e procedure.Event, moved procedure.Transfer) {
 	paid := t.transfers[moved.Task]
 	switch {
 	case moved.IsRepeat():
-		t.noteTransfer(moved.Task, transfer{stage: paid.stage, day: moved.Day, isRepeat: true})
+		t.noteTransfer(moved.Task, transfer{stage: paid.stage, day: moved.Day, repeats: &paid})
 		return
-	case moved.LeavesUnpaid():
+	case moved.Waiver == procedure.NotRepeated && paid.repeats != nil:
+		paid = *paid.repeats
+	case moved.IsReturn:
 		paid.returnedAt = e.Seq
 	case moved.Waiver == procedure.NotReturned:
 		paid.returnedAt = 0

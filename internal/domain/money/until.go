@@ -7,7 +7,6 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
 )
 
 // This file finds the payments that were made after the day on which a benefit has ended: see procedure.Payout.Until.
@@ -24,18 +23,33 @@ func (t *Trail) followEnd(answer Approval, stage procedure.Stage) {
 	}
 }
 
-// FindPaidAfterEnd returns the tasks of a completed case whose payment is later than the day of the benefit's end, and
-// the field that has this day.
-func (t *Trail) FindPaidAfterEnd() (tasks []string, field string) {
-	end, err := calendar.ParseDate(t.form.text(t.endField))
+// End compares the payments that stand with the day on which their benefit has ended.
+type End struct {
+	Field      string   // that has the day
+	PaidAfter  []string // the tasks whose payment is later
+	PaidInTime []string // the others
+}
+
+// CompareWithEnd returns the end of a completed case's benefit. It is zero if the day is not known.
+func (t *Trail) CompareWithEnd() (end End) {
+	day, err := calendar.ParseDate(t.form.text(t.endField))
 	if err != nil || t.endsPeriodically {
-		return nil, ""
+		return end
 	}
 
-	return slicex.Filter(slices.Sorted(maps.Keys(t.transfers)), func(task string) bool {
+	end.Field = t.endField
+	for _, task := range slices.Sorted(maps.Keys(t.transfers)) {
 		paid := t.transfers[task]
 		stage, _ := t.proc.Stage(paid.stage)
 		until := cmp.Or(stage.Pays, &procedure.Payout{}).Until
-		return paid.returnedAt == 0 && paid.day.After(end) && slices.Contains(until, t.endField)
-	}), t.endField
+
+		switch {
+		case paid.returnedAt != 0 || !slices.Contains(until, t.endField):
+		case paid.day.After(day):
+			end.PaidAfter = append(end.PaidAfter, task)
+		default:
+			end.PaidInTime = append(end.PaidInTime, task)
+		}
+	}
+	return end
 }

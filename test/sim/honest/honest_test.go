@@ -66,11 +66,12 @@ func playEachModel(t *testing.T, isSilent bool, check func(*testing.T, *sim.Worl
 	}
 }
 
-// The two doubts that the models earn. Their clerk passes all work even if a community is dissatisfied with it, and
-// sometimes reverses a payment.
+// The doubts that the models earn. Their clerk passes all work even if a community is dissatisfied with it, sometimes
+// reverses a payment, and records the repayment of a grant's surplus, which is always listed.
 var (
 	overrulesCommunity = regexp.MustCompile(`^合同 \S+ 支付 \S+ 元，(验收全部合格，但社区意见为“[^”]+”，请在支付前核对；?)+$`)
 	reversesPayment    = regexp.MustCompile(`^合同 \S+ 冲销，第 \d+ 笔支付 \S+ 元（凭证 (.+)）被冲销，请向财务核实是否确未支付$`)
+	recordsRepayment   = regexp.MustCompile(`^合同 \S+ 退回结余，应退回的结余减少 \S+ 元，请核对银行到账记录或减少的依据$`)
 )
 
 // areEarned reports whether a payment has doubts, and the model has caused each of them.
@@ -78,7 +79,7 @@ func areEarned(w *sim.World, doubts []string) bool {
 	for _, doubt := range doubts {
 		reversal := reversesPayment.FindStringSubmatch(doubt)
 		isReversed := reversal != nil && purchases.HasReversed(w, reversal[1])
-		if !isReversed && !overrulesCommunity.MatchString(doubt) {
+		if !isReversed && !overrulesCommunity.MatchString(doubt) && !recordsRepayment.MatchString(doubt) {
 			return false
 		}
 	}

@@ -1,6 +1,10 @@
 package procedure
 
-import "slices"
+import (
+	"slices"
+
+	"gongzhi/calendar"
+)
 
 // This file has helpers for the controls on payments. They say which amounts need which approval, and which fields
 // decide how much is paid and to whom.
@@ -19,6 +23,8 @@ type Payout struct {
 	Bank     string   // the bank that keeps the account; empty: the stage names none
 	// Until are date fields, such as a day of death, after whose day nothing is owed.
 	Until []string
+	// IsByPeriod says that each period has the Amount with which it has fallen due, however late it is paid.
+	IsByPeriod bool
 	// Reviewed marks the rounds in which the stage's holder reviews the payment and does not make it.
 	Reviewed FieldValue
 
@@ -28,6 +34,21 @@ type Payout struct {
 	Each string
 	// IsInBook says that a contract's book records the transfers, and the stage's answer does not.
 	IsInBook bool
+}
+
+// PeriodRun is a run of periods, at the end of each of which one stage is certain to be asked.
+type PeriodRun struct {
+	Periods
+	Times int
+	From  string // the date field from which the periods count; empty: they count from the day on which they are reached
+	Wait  string // the Waiting.What of the waits for their ends
+}
+
+// Periods counts the periods of a PeriodRun, from 1.
+type Periods interface {
+	FirstDay(from string, reached calendar.Date) calendar.Date
+	LastDay(first calendar.Date, n int) calendar.Date
+	DescribePeriod(first calendar.Date, n int) string
 }
 
 // EnteredTransfer names the fields in which the payer of a built-in procedure describes her transfer.

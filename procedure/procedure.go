@@ -175,6 +175,8 @@ type FieldRules struct {
 	Invoices []InvoiceField `json:"-"`
 	// PeriodicStages are the stages of a definition that are repeated in each period.
 	PeriodicStages []string `json:"-"`
+	// PeriodRuns has the periods of those among them that are certain to be asked in each.
+	PeriodRuns map[string]PeriodRun `json:"-"`
 	// Tables keep the fields that are filled in for each unit or period.
 	Tables []Table `json:"-"`
 }

@@ -30,8 +30,12 @@ func (r *Reader) RunningCases(ctx context.Context, kind procedure.Kind) ([]recor
 // Migration returns the latest order to migrate a kind's running cases to another version of their definition,
 // or the zero value.
 func (r *Reader) Migration(ctx context.Context, kind procedure.Kind) (record.Migration, error) {
+	return readMigration(r.db.Read(ctx), kind)
+}
+
+func readMigration(tx *gorm.DB, kind procedure.Kind) (record.Migration, error) {
 	var rows []definitionMigrationRow
-	if err := r.db.Read(ctx).Where("kind = ?", string(kind)).Find(&rows).Error; err != nil || len(rows) == 0 {
+	if err := tx.Where("kind = ?", string(kind)).Find(&rows).Error; err != nil || len(rows) == 0 {
 		return record.Migration{}, err
 	}
 	return db.Decode[record.Migration](rows[0].Body)
@@ -44,6 +48,15 @@ func (s *Store) SaveMigration(ctx context.Context, m record.Migration, entry rec
 		return err
 	}
 
+	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
+		if err := saveMigration(tx, m); err != nil || entry.What == "" {
+			return err
+		}
+		return Audit(tx, entry)
+	})
+}
+
+func saveMigration(tx *gorm.DB, m record.Migration) error {
 	m.Revision++
 	body, err := db.Encode(m)
 	if err != nil {
@@ -51,19 +64,13 @@ func (s *Store) SaveMigration(ctx context.Context, m record.Migration, entry rec
 	}
 
 	row := definitionMigrationRow{Kind: string(m.Kind), Revision: m.Revision, Body: body}
-	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
-		var written *gorm.DB
-		if m.Revision == 1 {
-			written = db.Once(tx, "kind").Create(&row)
-		} else {
-			written = tx.Model(&row).Where("revision = ?", m.Revision-1).Select("*").Updates(row)
-		}
-		err := db.RequireChange(written, "store the migration", record.StaleDefinition())
-		if err != nil || entry.What == "" {
-			return err
-		}
-		return Audit(tx, entry)
-	})
+	var written *gorm.DB
+	if m.Revision == 1 {
+		written = db.Once(tx, "kind").Create(&row)
+	} else {
+		written = tx.Model(&row).Where("revision = ?", m.Revision-1).Select("*").Updates(row)
+	}
+	return db.RequireChange(written, "store the migration", record.StaleDefinition())
 }
 
 // ExtendPrivateFields adds the private fields of a version of c's definition to those that c's key encrypts. It

@@ -343,6 +343,9 @@ func (d *derivedChanges) addCase(before projections, part newEvents) error {
 	if err := d.outbox.noteWarnedPayments(folded, part.list); err != nil {
 		return err
 	}
+	if err := d.outbox.noteArrears(folded, part.list); err != nil {
+		return err
+	}
 	if err := d.outbox.reportIrregular(folded, part.irregular); err != nil {
 		return err
 	}

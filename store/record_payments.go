@@ -113,12 +113,12 @@ func (o *outbox) noteUnapprovedAdvance(f *fold, e procedure.Event, appended []pr
 	if !slices.ContainsFunc(tasks, record.Task.RecordsPayment) {
 		return nil
 	}
-	trail, err := o.readMoneyTrail(*p, e.Case, appended)
+	events, err := o.readMoneyEvents(e.Case, appended)
 	if err != nil {
 		return err
 	}
 
-	advance := findUnapprovedAdvance(*p, f.c.State, tasks, trail)
+	advance := findUnapprovedAdvance(*p, f.c.State, tasks, money.Read(*p, events))
 	if advance == nil {
 		return nil
 	}
@@ -147,13 +147,13 @@ func (o *outbox) notePaidAfterEnd(f *fold, appended []procedure.Event) error {
 	if p == nil || !slices.ContainsFunc(p.Stages, hasEnd) {
 		return err
 	}
-	trail, err := o.readMoneyTrail(*p, e.Case, appended)
+	events, err := o.readMoneyEvents(e.Case, appended)
 	if err != nil {
 		return err
 	}
 
 	// A corrected day may clear a payment. The correction itself is listed for auditors.
-	end := trail.CompareWithEnd()
+	end := money.Read(*p, events).CompareWithEnd()
 	if err := deleteWarnedPayments(o.tx, end.PaidInTime); err != nil {
 		return err
 	}
@@ -174,10 +174,9 @@ func (o *outbox) notePaidAfterEnd(f *fold, appended []procedure.Event) error {
 	return nil
 }
 
-// readMoneyTrail follows the money through the earlier events of a case and those that are being appended.
-func (o *outbox) readMoneyTrail(
-	p procedure.Procedure, number string, appended []procedure.Event,
-) (*money.Trail, error) {
+// readMoneyEvents returns those of a case's earlier events, and of the ones that are being appended, that tell of its
+// money.
+func (o *outbox) readMoneyEvents(number string, appended []procedure.Event) ([]procedure.Event, error) {
 	filing, _, err := findFiling(o.tx, number)
 	if err != nil {
 		return nil, err
@@ -191,7 +190,7 @@ func (o *outbox) readMoneyTrail(
 	if err := o.reader.decryptEvents(o.tx, events); err != nil && !errors.Is(err, ErrPrivateLocked) {
 		return nil, err
 	}
-	return money.Read(p, events), nil
+	return events, nil
 }
 
 // findUnapprovedAdvance returns the task that has paid in advance in a case that was not completed, if the approval

@@ -41,9 +41,10 @@ func (s *Service) MoneyApprovers(ctx context.Context, number string) ([]procedur
 	return money.Read(loaded.proc, events).Approvers(), err
 }
 
-// loadPayment returns the payment that payer would record at a stage. form is nil if he enters nothing.
+// loadPayment returns the payment that payer would record at a stage, for the unit and the period of a task. form is nil
+// if he enters nothing.
 func (s *Service) loadPayment(
-	ctx context.Context, loaded Loaded, stage procedure.Stage, set procedure.Set, payer procedure.Actor,
+	ctx context.Context, loaded Loaded, stage procedure.Stage, t record.Task, payer procedure.Actor,
 	form json.RawMessage,
 ) (money.Payment, error) {
 	intake, err := s.IntakeOf(ctx, loaded.proc)
@@ -55,8 +56,11 @@ func (s *Service) loadPayment(
 		return money.Payment{}, err
 	}
 
-	payment := money.NewPayment(loaded.proc, intake, events, stage, set, payer, form)
+	payment := money.NewPayment(loaded.proc, intake, events, stage, t.Set, payer, form)
 	payment.Open = loaded.stagesAwaitingAnswer()
+	if t.Stage == stage.Name && t.Unfinished() {
+		payment = payment.OfRound(t.Round)
+	}
 	return payment, nil
 }
 
@@ -79,13 +83,17 @@ func (s *Service) describePayment(
 	}
 
 	var payer procedure.Actor // nobody, if the user only reads the task
+	open := record.Task{Set: set}
 	for _, t := range loaded.Tasks {
-		if t.Stage == name && t.Set == set && t.Unfinished() && loaded.holdsTask(t) {
+		if t.Stage != name || t.Set != set || !t.Unfinished() {
+			continue
+		}
+		if open = t; loaded.holdsTask(t) {
 			payer = loaded.actorForTask(t)
 		}
 	}
 
-	payment, err := s.loadPayment(ctx, loaded, stage, set, payer, form)
+	payment, err := s.loadPayment(ctx, loaded, stage, open, payer, form)
 	if err != nil {
 		return nil, err
 	}
@@ -119,7 +127,7 @@ func (s *Service) addPaymentDoubts(ctx context.Context, loaded Loaded, t record.
 	if a.Command.Amended != nil {
 		form = a.Input.fields
 	}
-	payment, err := s.loadPayment(ctx, loaded, stage, t.Set, a.Command.Actor, form)
+	payment, err := s.loadPayment(ctx, loaded, stage, t, a.Command.Actor, form)
 	if err != nil {
 		return err
 	}

@@ -33,8 +33,6 @@ type payoutForm struct {
 	ReadableForm
 	fields []flow.Field // nil for a built-in procedure
 	format int          // of the definition
-
-	repetition *flow.Line // of the task's stage: see flow.Definition.RepetitionOf
 }
 
 // loadPayoutForm returns today's form for a task.
@@ -63,7 +61,6 @@ func (s *Service) newPayoutForm(
 			return f, cmp.Or[error](err, ErrNoProcedure)
 		}
 		f.fields, f.format = published.Definition.Form, published.Definition.Format
-		f.repetition = published.Definition.RepetitionOf(t.Stage)
 	}
 
 	hidden = loaded.withoutShared(hidden, form)

@@ -24,7 +24,12 @@ import (
 // number of the transfer or the code of the unit that gets it.
 const PaymentIDPrefix = "case-"
 
-func (tr transfer) id() string { return fmt.Sprintf("%s%s.%d", PaymentIDPrefix, tr.task.ID, tr.nth) }
+func (tr transfer) id() string {
+	if tr.hasNoTaskYet {
+		return fmt.Sprintf("%s%s.period%d", PaymentIDPrefix, tr.task.ID, tr.task.Round)
+	}
+	return fmt.Sprintf("%s%s.%d", PaymentIDPrefix, tr.task.ID, tr.nth)
+}
 
 // payout is a row whose voucher does not name its files yet.
 type payout struct {
@@ -71,9 +76,6 @@ func (s *Service) readPayouts(ctx context.Context, r payoutReader) (all []payout
 		if tr.state == payments.Due && len(rows) > 0 { // a task that pays several units has no returned transfer
 			r.addObstacles(&rows[0], tr, transfers)
 		}
-		if tr.task.Unfinished() {
-			rows = r.addLaterPeriods(rows, tr.task, tr.today, calendar.DateOf(s.Clock.Now()))
-		}
 
 		rows = slicex.Filter(rows, func(p payout) bool { return r.filter.Chooses(p.Row) })
 		if isPrivate && len(rows) > 0 {
@@ -99,6 +101,7 @@ func (s *Service) readTransfers(ctx context.Context, r payoutReader) (all []task
 				}
 			}
 			all = append(all, taskTransfer{tr, today})
+			all = append(all, r.listLaterPeriods(taskTransfer{tr, today}, calendar.DateOf(s.Clock.Now()))...)
 		}
 	}
 	return all, nil
@@ -131,6 +134,9 @@ func (r payoutReader) describe(tr transfer, today payoutForm) []payout {
 		return r.divideAmongUnits(p, form.values[pays.Each])
 	}
 
+	if tr.hasNoTaskYet {
+		p.Notes = append(p.Notes, "前一期登记发放后，本期的待办随即到达")
+	}
 	if tr.nth > 1 {
 		p.Notes = append(p.Notes, "退票后重新发放")
 	}
@@ -252,6 +258,9 @@ func (r payoutReader) addSum(p *payout, tr transfer, today payoutForm) {
 	if p.NoSum = tr.explainNoSum(sum, today.hides); p.NoSum == "" {
 		p.Fen = sum.Fen
 		today.reading.noteFields(sum.Fields...)
+	}
+	if sum.IsSuperseded {
+		p.Notes = append(p.Notes, "本期到期后金额有调整，按调整前的金额计")
 	}
 }
 

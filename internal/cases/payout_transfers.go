@@ -26,6 +26,7 @@ type transfer struct {
 	// made is the index of the event that has recorded it, and inForce of the one after which the form had the values
 	// that were paid. The events from until on follow the transfer's return.
 	made, inForce, until int
+	answered             int             // the index of the task's answer, or the number of events if it has none
 	proof                procedure.Event // that has recorded it
 	returnReport         procedure.Event // that has proposed its return, with the bank's reason
 
@@ -35,7 +36,8 @@ type transfer struct {
 	// Of a due transfer: the day of an entry of it that has been revoked. The money may have gone all the same.
 	revokedDay calendar.Date
 
-	isWaived bool // it has been returned, and is not made again
+	isWaived     bool // it has been returned, and is not made again
+	hasNoTaskYet bool // see listLaterPeriods
 }
 
 // HasPayments reports whether a designed procedure has a paying stage.
@@ -114,6 +116,7 @@ func (loaded Loaded) hasFailedSigning(t record.Task) bool {
 func (loaded Loaded) listTransfers(events []procedure.Event, t record.Task) []transfer {
 	now := len(events) - 1
 	due := transfer{task: t, nth: 1, state: payments.Due, made: now, inForce: now, until: len(events)}
+	due.answered = len(events)
 	all := []transfer{due}
 	if t.Unfinished() {
 		all[0].day, _ = calendar.ParseDate(t.AsOwed().Day) // zero without a deadline
@@ -125,6 +128,7 @@ func (loaded Loaded) listTransfers(events []procedure.Event, t record.Task) []tr
 		made, _ := e.AsCorrected()
 		switch later := made.Transfer; {
 		case e.Type == procedure.TaskAnswered && answersTask(e, t.ID): // it replaces an answer that was taken back
+			due.answered = i
 			all = []transfer{due}
 			all[0].notePaid(events[:i+1], loaded.firstDayPaid(events, t), t.OpenedAt)
 			if repaid := findFormerRepayment(events, t, i); repaid > i {
@@ -234,6 +238,13 @@ func (loaded Loaded) readSum(events []procedure.Event, tr transfer) money.Sum {
 	}
 	if loaded.proc.Definition == "" { // its reports count the corrected amount too
 		return sumAfter(tr.restated(events))
+	}
+
+	untilPaid := events[:min(tr.answered, tr.inForce+1)]
+	if before, isAdjusted := money.BeforeAdjustment(loaded.proc, untilPaid, stage, tr.task.Round); isAdjusted {
+		sum := sumAfter(before)
+		sum.IsSuperseded = true
+		return sum
 	}
 
 	sum := sumAfter(tr.withOwnCorrections(events))

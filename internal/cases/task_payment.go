@@ -26,6 +26,14 @@ func (s *Service) findTaskPayment(ctx context.Context, p procedure.Procedure, t 
 	if !stage.CanPay() || len(p.Amounts) == 0 {
 		return nil, nil
 	}
+	if stage.Pays != nil && stage.Pays.IsByPeriod { // the form may have the amount of a later period
+		loaded, err := s.loadCurrent(ctx, t.Case)
+		if err != nil {
+			return nil, err
+		}
+		return s.findDuePayout(ctx, loaded, stage, t)
+	}
+
 	form, err := s.ReadableForm(ctx, t.Case)
 	if err != nil {
 		return nil, err
@@ -40,7 +48,7 @@ func (s *Service) findTaskPayment(ctx context.Context, p procedure.Procedure, t 
 func (s *Service) findDuePayout(
 	ctx context.Context, loaded Loaded, stage procedure.Stage, t record.Task,
 ) (*awaited.Payment, error) {
-	payment, err := s.loadPayment(ctx, loaded, stage, t.Set, procedure.Actor{}, nil)
+	payment, err := s.loadPayment(ctx, loaded, stage, t, procedure.Actor{}, nil)
 	if err != nil {
 		return nil, err
 	}

@@ -106,7 +106,7 @@ func (s *Service) explainUnpayable(ctx context.Context, loaded Loaded, p payout)
 		payer = loaded.actorForTask(t)
 	}
 	stage, _ := loaded.proc.Stage(t.Stage)
-	payment, err := s.loadPayment(ctx, loaded, stage, t.Set, payer, nil)
+	payment, err := s.loadPayment(ctx, loaded, stage, t, payer, nil)
 	if err != nil {
 		return "", err
 	}

@@ -5,14 +5,15 @@ import (
 	"slices"
 
 	"gongzhi/calendar"
+	"gongzhi/procedure"
 )
 
 // This file dates the periods of a line `every`.
 
 // FirstDay returns the day from which the periods count if the line is reached today. A whole run of all periods that
-// has passed since the day in From is left out, so that nobody has to make up for earlier years.
-func (e Every) FirstDay(values Values, today calendar.Date) calendar.Date {
-	from, err := calendar.ParseDate(values.Get(e.From).Is)
+// has passed since day, the value of From, is left out, so that nobody has to make up for earlier years.
+func (e Every) FirstDay(day string, today calendar.Date) calendar.Date {
+	from, err := calendar.ParseDate(day)
 	if err != nil {
 		return today
 	}
@@ -34,9 +35,27 @@ func (e Every) DescribePeriod(first calendar.Date, n int) string {
 	return fmt.Sprintf("第 %d 期（至 %s）", n, e.LastDay(first, n))
 }
 
-// RepetitionOf returns the line `every` whose periods each begin with a stage and have no other, or nil. That stage is
+// periodAmountsFormat is the first format in which a period keeps its amount. The payments of earlier definitions were
+// recorded with the amount of their day.
+const periodAmountsFormat = 11
+
+// compilePeriodRuns tells p how the periods of its periodic stages count, and which of these stages pay by period.
+func (d *Definition) compilePeriodRuns(p *procedure.Procedure) {
+	p.PeriodRuns = map[string]procedure.PeriodRun{}
+	for _, name := range p.PeriodicStages {
+		if l := d.repetitionOf(name); l != nil {
+			e := *l.Every
+			p.PeriodRuns[name] = procedure.PeriodRun{Periods: e, Times: e.Times, From: e.From, Wait: l.Name}
+		}
+		if stage, _ := p.Stage(name); stage.Pays != nil {
+			stage.Pays.IsByPeriod = d.Format >= periodAmountsFormat && !slices.Contains(stage.Asks, stage.Pays.Amount)
+		}
+	}
+}
+
+// repetitionOf returns the line `every` whose periods each begin with a stage and have no other, or nil. That stage is
 // certain to be asked for each period that has ended.
-func (d *Definition) RepetitionOf(stage string) *Line {
+func (d *Definition) repetitionOf(stage string) *Line {
 	mayLeave := func(l Line) bool { return !l.writesOrSends() }
 	around := d.enclosingLists(stage)
 	if len(around) == 0 || around[len(around)-1].line.Every == nil {

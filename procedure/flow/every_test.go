@@ -20,7 +20,7 @@ func TestPeriodsCountFromTheLatestWholeRunSinceTheirDay(t *testing.T) {
 		"2026-02-28": "2027-02-28",
 		"2024-06-01": "2026-06-01",
 	} {
-		require.Equal(t, first, halves.FirstDay(Values{{Name: "signed", Is: signed}}, today).String(), signed)
+		require.Equal(t, first, halves.FirstDay(signed, today).String(), signed)
 	}
 }
 

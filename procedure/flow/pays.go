@@ -230,6 +230,7 @@ func (d *Definition) compileMoney(p *procedure.Procedure) {
 	p.PeriodicStages = slicex.FilterMap(d.Lines(), func(l *Line) (string, bool) {
 		return l.Name, l.Ask != nil && d.isPeriodic(*l)
 	})
+	d.compilePeriodRuns(p)
 
 	p.AmountSources = map[string][]string{}
 	isMoney := func(f Field) bool { return f.Type == procedure.FieldMoney }

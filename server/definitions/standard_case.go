@@ -2,11 +2,11 @@ package definitions
 
 import (
 	"context"
-	"encoding/json"
 	"slices"
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
+	"gongzhi/internal/domain/money"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/slicex"
@@ -89,33 +89,17 @@ func (s *Service) findArrears(ctx context.Context, t *migrationTrial, events []p
 	if !t.standard.RecordsPayments() {
 		return s.findUnrecordedArrears(ctx, t, events, from, approver)
 	}
-	for _, e := range events {
-		var answer procedure.Answered
-		if e.Type != procedure.TaskAnswered || json.Unmarshal(e.Data, &answer) != nil {
-			continue
-		}
 
-		day := calendar.DateOf(e.At)
-		if answer.Happened != nil {
-			day = answer.Happened.Day
-		}
-		stage, _ := t.next.Procedure.Stage(answer.Stage)
-		if option, _ := stage.Option(answer.Answer); !option.IsPayment() || day.Before(from) {
-			continue
-		}
-
-		then, err := t.standard.Apply(ctx, s.Cases.FormReads, procedure.FormBefore(events, e.Seq+1), t.filer(), e.At)
+	for _, paid := range money.ListPaid(t.next.Procedure, events, from) {
+		form := procedure.FormBefore(paid.Events, paid.Seq+1)
+		then, err := t.standard.Apply(ctx, s.Cases.FormReads, form, t.filer(), paid.At)
 		if err != nil {
 			return nil, err
 		}
-		payer := procedure.Holder{Unit: e.Actor.Unit, Role: e.Actor.Role}
-		if payer.Role == procedure.Service { // another system has no desk
-			payer = procedure.Holder{Unit: approver.Unit, Role: approver.Role}
-		}
 
 		for _, amount := range then.Benefits {
-			arrear := procedure.Arrear{AmountChange: amount, Payment: e.Seq, Day: day, Payer: payer}
-			if arrear.Was = lastAmountDue(arrear, events); arrear.Was != arrear.Is {
+			arrear := paid.Arrear(amount, approver)
+			if arrear.Was = lastAmountDue(arrear, paid, events); arrear.Was != arrear.Is {
 				all = append(all, arrear)
 			}
 		}
@@ -124,12 +108,17 @@ func (s *Service) findArrears(ctx context.Context, t *migrationTrial, events []p
 }
 
 // lastAmountDue returns the amount of a's payment together with the arrears of earlier standards.
-func lastAmountDue(a procedure.Arrear, events []procedure.Event) int64 {
-	for _, e := range slices.Backward(events) {
+func lastAmountDue(a procedure.Arrear, paid money.Paid, events []procedure.Event) int64 {
+	listed := paid.ListMissedStandards(events)
+	for _, e := range events {
 		if standard := e.AsStandard(); standard != nil {
-			if earlier, found := slicex.Find(standard.Arrears, a.IsOfSamePayment); found {
-				return earlier.Is
-			}
+			listed = append(listed, standard.Arrears...)
+		}
+	}
+
+	for _, earlier := range slices.Backward(listed) {
+		if a.IsOfSamePayment(earlier) {
+			return earlier.Is
 		}
 	}
 	return a.Was

@@ -249,7 +249,8 @@ type repetition struct {
 func (c flowCase) runRepetition(line flow.Line, values, known flow.Values) flow.Result {
 	f := c.frame
 	if !f.restored {
-		f.repetition = repetition{First: line.Every.FirstDay(values, c.Today()), N: 1, Known: known}
+		first := line.Every.FirstDay(values.Get(line.Every.From).Is, c.Today())
+		f.repetition = repetition{First: first, N: 1, Known: known}
 	}
 
 	r := &f.repetition

@@ -37,6 +37,7 @@ type Payment struct {
 	Hidden []string          // the fields whose values no text may quote
 	Open   []procedure.Stage // the stages of the case that await an answer
 
+	today  *Trail // differs from Trail for an earlier period: see OfRound
 	stage  procedure.Stage
 	payer  procedure.Actor
 	tiers  []procedure.Tier
@@ -55,7 +56,7 @@ func NewPayment(
 	form json.RawMessage,
 ) Payment {
 	trail := readFocused(p, events, focusOf(p, stage, set), p.NamesShownFields())
-	payment := Payment{Trail: trail, stage: stage, payer: payer}
+	payment := Payment{Trail: trail, today: trail, stage: stage, payer: payer}
 	if form != nil {
 		payment.enterAnswer(procedure.Event{Seq: math.MaxInt64, Actor: payer}, stage, form, false)
 	}
@@ -78,6 +79,11 @@ func (p Payment) ApprovalsOfOthers() []Approval {
 // DescribeApprovals says who has approved which amounts. Of joint signers it names the last. It quotes no amount that a
 // formula has replaced since, and no adviser.
 func (p Payment) DescribeApprovals() (found procedure.Findings) {
+	if p.Trail != p.today {
+		amount := p.describe(p.amountsToPay(), p.proc.Amounts...)
+		found.Fine("payment.earlier_amount", "", "本期按调整前的%s发放，申请表中为调整后的金额", amount)
+	}
+
 	for i, a := range p.Approvals {
 		stage, _ := p.proc.Stage(a.Stage)
 		if stage.Advises {
@@ -113,7 +119,10 @@ func (p Payment) Doubts() procedure.Findings {
 		found.Doubt(CodeOwnApproval, "", "%s，批准人与付款人为同一人",
 			p.describe(p.amountsToPay(), p.proc.Amounts...))
 	}
-	return slices.Concat(found, p.findUncheckedCut(), p.findHigherTiers(),
+	found = slices.Concat(found, p.findUncheckedCut(), p.findHigherTiers())
+
+	p.Trail = p.today
+	return slices.Concat(found,
 		p.findNewPayees(), p.findSecondPayees(), p.findReportedPayees(), p.findAccountsOfFormerPayees())
 }
 

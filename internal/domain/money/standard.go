@@ -2,9 +2,76 @@ package money
 
 import (
 	"maps"
+	"slices"
 
+	"gongzhi/calendar"
 	"gongzhi/procedure"
 )
+
+// Paid is an answer that records a payment.
+type Paid struct {
+	procedure.Event
+	Day    calendar.Date
+	Events []procedure.Event // that have decided its amount, from the first of the case
+}
+
+// ListPaid returns the answers among some restated events that record a payment since a day.
+func ListPaid(p procedure.Procedure, events []procedure.Event, since calendar.Date) (all []Paid) {
+	opened := map[string]procedure.Event{}
+	for i, e := range events {
+		if e.Type == procedure.TaskOpened {
+			opened[payloadOf[procedure.Tasked](e).Task] = e
+		}
+		if e.Type != procedure.TaskAnswered {
+			continue
+		}
+
+		answer := Approval{Event: e, Answered: payloadOf[procedure.Answered](e)}
+		stage, _ := p.Stage(answer.Stage)
+		paid := Paid{Event: e, Day: calendar.DateOf(answer.moment().At), Events: events[:i+1]}
+		if option, _ := stage.Option(answer.Answer); !option.IsPayment() || paid.Day.Before(since) {
+			continue
+		}
+
+		if last := FindFormOfDay(events[:i], paid.Day, opened[answer.Task].At); last < i-1 {
+			paid.Events = events[:last+1]
+		}
+		paid.Events, _ = BeforeAdjustment(p, paid.Events, stage, answer.Round)
+		all = append(all, paid)
+	}
+	return all
+}
+
+// Arrear returns the difference that a change makes to the payment. Another system has no desk, so the post approver
+// owes what it has paid.
+func (paid Paid) Arrear(change procedure.AmountChange, approver procedure.Holder) procedure.Arrear {
+	payer := procedure.Holder{Unit: paid.Actor.Unit, Role: paid.Actor.Role}
+	if payer.Role == procedure.Service {
+		payer = procedure.Holder{Unit: approver.Unit, Role: approver.Role}
+	}
+	return procedure.Arrear{AmountChange: change, Payment: paid.Seq, Day: paid.Day, Payer: payer}
+}
+
+// ListMissedStandards returns the arrears from the standards that apply on the payment's day, and that the case has
+// adopted between that day and the payment's entry. No standard has listed them, since it did not know the payment.
+func (paid Paid) ListMissedStandards(events []procedure.Event) (all []procedure.Arrear) {
+	form := formAfter(paid.Events)
+	for _, e := range events[len(paid.Events):] {
+		standard := e.AsStandard()
+		if standard == nil || e.Seq > paid.Seq || paid.Day.Before(standard.From) {
+			continue
+		}
+
+		approver := procedure.Holder{Unit: standard.Approver.Unit, Role: standard.Approver.Role}
+		for _, change := range standard.Changes {
+			leadsHere := func(a procedure.Arrear) bool { return a.Field == change.Field && a.Is == change.Was }
+			if form.fen(change.Field) == change.Was || slices.ContainsFunc(all, leadsHere) {
+				all = append(all, paid.Arrear(change, approver))
+			}
+		}
+	}
+	return all
+}
 
 // followStandard handles the event by which a case adopts a changed standard, which is a rate that a procedure's
 // formulas use. The administrator is the author of the new amounts, and whoever confirmed the standard approves them.

@@ -12,6 +12,8 @@ import (
 type Sum struct {
 	Fen    int64
 	Fields []string // those that hold it; empty if the form has no amount for the payment
+	// IsSuperseded is set if the amount was adjusted between the day on which the payment fell due and its entry.
+	IsSuperseded bool
 }
 
 // SumToPay returns what the payment would pay now. For an amount that the payer has yet to enter, that is its limit.

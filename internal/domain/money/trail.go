@@ -6,6 +6,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"maps"
+	"math"
 	"slices"
 	"time"
 
@@ -83,6 +84,12 @@ type formerPayee struct {
 }
 
 type values map[string]json.RawMessage
+
+// formAfter returns the form that is in force after some events.
+func formAfter(events []procedure.Event) (form values) {
+	_ = json.Unmarshal(procedure.FormBefore(events, math.MaxInt64), &form) // it is a stored form
+	return form
+}
 
 func (v values) fen(field string) (amount int64) {
 	_ = json.Unmarshal(v[field], &amount) // what is no number counts as 0

@@ -58,27 +58,29 @@ func TestEveryUnpaidMonthIsDueUntilADeath(t *testing.T) {
 	})
 }
 
+func reportChange(c *sim.Case, director *sim.Actor) {
+	beginChange(c, director, "reported").Must()
+	sim.SendAnswer(c, "reported", "changed", sim.Reply{Opinion: "家庭有变化"}).Must()
+}
+
+// readjust sets the income of a household whose benefit is 1,600 yuan without one.
+func readjust(c *sim.Case, income int64) {
+	form := pickUpdated(c)
+	form["verified"] = income
+	sim.SendAnswer(c, "readjust", "adjust", sim.Reply{Opinion: "收入有变化", Form: form}).Must()
+}
+
 func TestALoweredBenefitWaitsForItsCheck(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		c, director, payer := grantSubsistenceToAccount(w)
-		w.Advance(w.Now().AddDate(0, 1, 1))
-		report := func() {
-			beginChange(c, director, "reported").Must()
-			sim.SendAnswer(c, "reported", "changed", sim.Reply{Opinion: "家庭有变化"}).Must()
-		}
-		lower := func() {
-			form := pickUpdated(c)
-			form["verified"] = 1000_00
-			sim.SendAnswer(c, "readjust", "adjust", sim.Reply{Opinion: "已经就业", Form: form}).Must()
-		}
+		reportChange(c, director)
+		readjust(c, 1200_00)
+		w.Advance(w.Now().AddDate(0, 1, 3))
 
-		report()
-		require.Equal(t, "1600", readPayoutList(t, payer, c).totals["待发放"])
-		lower()
 		sim.RequireWords(t, readPayoutList(t, payer, c).leftOut[c.Number], "「复核按变化的调整」尚未办理")
 		sim.SendAnswer(c, "readjust_check", "again", sim.Reply{Opinion: "收入有误"}).Must()
 		require.Contains(t, readPayoutList(t, payer, c).leftOut, c.Number)
-		lower()
+		readjust(c, 1000_00)
 		sim.AgreeAt(c, "readjust_check")
 		require.Equal(t, "600", readPayoutList(t, payer, c).totals["待发放"])
 
@@ -86,6 +88,36 @@ func TestALoweredBenefitWaitsForItsCheck(t *testing.T) {
 		require.Empty(t, sim.PaymentWarnings(c))
 		beginChange(c, director, "died").Must()
 		reportDeath(c, director, w.Today()).Must()
+		require.Empty(t, sim.PaymentWarnings(c))
+	})
+}
+
+func TestAnUnpaidMonthKeepsItsAmountAndGoesToTheNewAccount(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		c, director, payer := grantSubsistenceToAccount(w)
+		granted := w.Today()
+		w.Advance(granted.AddMonths(2).AddDays(3).Start())
+		reportChange(c, director)
+		readjust(c, 1000_00)
+		require.Equal(t, "3200", readPayoutList(t, payer, c).totals["待发放"], "they do not wait for the check")
+		sim.AgreeAt(c, "readjust_check")
+
+		beginChange(c, director, "moved").Must()
+		reportAccount(c, director, "62220002").Must()
+		require.Contains(t, readPayoutList(t, payer, c).leftOut, c.Number)
+		sim.SendAnswer(c, "rebank", "changed", sim.Reply{}).Must()
+
+		w.Advance(granted.AddMonths(3).AddDays(3).Start())
+		requirePayments(t, payer, c, "due 62220002 1600", "due 62220002 1600", "due 62220002 600")
+		for _, fen := range []int64{1600_00, 1600_00, 600_00} {
+			require.Equal(t, fen, sim.DeskTasksOf(payer, c.Number)[0].Payment.Fen)
+			said := sim.PayersFindings(c, "monthly_pay")
+			require.Equal(t, fen > 600_00, strings.Contains(said, "本期按调整前的每月低保金 1,600.00 元发放"), said)
+			sim.SendAnswer(c, "monthly_pay", procedure.Paid, sim.Reply{By: payer}).Must()
+		}
+
+		rows := requirePayments(t, payer, c, "paid 62220002 1600", "paid 62220002 1600", "paid 62220002 600")
+		require.Equal(t, []string{"本期到期后金额有调整，按调整前的金额计"}, rows[0].Notes)
 		require.Empty(t, sim.PaymentWarnings(c))
 	})
 }

@@ -149,6 +149,25 @@ func TestStandard_APastDayLeavesArrears(t *testing.T) {
 	})
 }
 
+func TestStandard_APaymentThatIsEnteredLateHasItsArrear(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		a := newAllowances(t, w)
+		c, _ := a.grant()
+		early, _ := a.grant()
+		before, from := w.Today().String(), w.Today().AddDays(1)
+		w.Advance(w.Now().AddDate(0, 0, 3))
+		a.apply(150_00, from)
+
+		sim.SendAnswer(early, "first_pay", "paid", sim.Reply{By: a.bureau, Happened: before}).Must()
+		require.Empty(t, a.arrears(), "the standard did not apply yet")
+		sim.SendAnswer(c, "first_pay", "paid", sim.Reply{By: a.bureau, Happened: from.String()}).Must()
+		require.Equal(t, []int64{50_00}, a.arrears())
+
+		a.apply(120_00, from)
+		require.Equal(t, []int64{20_00}, a.arrears())
+	})
+}
+
 func TestStandard_WaitsForItsApproverAndItsDay(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		a := newAllowances(t, w)

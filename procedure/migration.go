@@ -16,6 +16,8 @@ type Migrating struct {
 	Base       int64           `json:"base,omitempty"`      // the last event on record when the form was read
 	Confirmed  string          `json:"confirmed,omitempty"` // the name of the second person, who confirmed it
 
+	BeginsPeriodAmounts bool `json:"begins_period_amounts,omitempty"` // see Migrated
+
 	// If the version has new benefit rates (a Standard), the stored command has the new form. Entries and Letter pass
 	// the new amounts on to the registers and the recipient.
 	Standard *Standard     `json:"standard,omitempty"`
@@ -32,6 +34,9 @@ type Migrated struct {
 	Notes      []string      `json:"notes,omitempty"` // what changes for the case
 	Tasks      []RenewedTask `json:"tasks,omitempty"`
 	Standard   *Standard     `json:"standard,omitempty"`
+
+	// BeginsPeriodAmounts says that Payout.IsByPeriod did not hold for the payments before it.
+	BeginsPeriodAmounts bool `json:"begins_period_amounts,omitempty"`
 }
 
 // RenewedTask is a task that stays open, as the new version words it.

@@ -48,7 +48,8 @@ type Arrear struct {
 
 // IsOfSamePayment reports whether two arrears of a case concern the same amount of the same payment.
 func (a Arrear) IsOfSamePayment(o Arrear) bool {
-	return a.Payment == o.Payment && a.Day == o.Day && a.Until == o.Until && a.Field == o.Field
+	hasSameDay := a.Payment != 0 || a.Day == o.Day // the day of a recorded payment may be corrected
+	return a.Payment == o.Payment && hasSameDay && a.Until == o.Until && a.Field == o.Field
 }
 
 // Describe says which payment was too low or too high, and by how much.

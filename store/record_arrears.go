@@ -32,11 +32,11 @@ func (o *outbox) noteArrears(f *fold, appended []procedure.Event) error {
 		added.Add(record.OpenArrear{Arrear: a, Case: f.c.Number, Since: appended[0].At})
 	}
 	earlier := slicex.Filter(events, func(e procedure.Event) bool { return e.Seq < appended[0].Seq })
-	for _, listed := range listMissedStandards(*p, earlier) {
+	for _, listed := range listArrears(*p, earlier) {
 		listed.Was, listed.Is = listed.Is, listed.Was
 		add(listed)
 	}
-	for _, due := range listMissedStandards(*p, events) {
+	for _, due := range listArrears(*p, events) {
 		add(due)
 	}
 	if len(added) == 0 {
@@ -63,9 +63,9 @@ func namesEarlierDay(e procedure.Event) bool {
 	return e.Type == procedure.TaskAnswered && json.Unmarshal(e.Data, &answer) == nil && answer.Happened != nil
 }
 
-func listMissedStandards(p procedure.Procedure, stored []procedure.Event) []procedure.Arrear {
+func listArrears(p procedure.Procedure, stored []procedure.Event) []procedure.Arrear {
 	events := procedure.Restate(stored)
 	return slicex.FlatMap(money.ListPaid(p, events, calendar.Date{}), func(paid money.Paid) []procedure.Arrear {
-		return paid.ListMissedStandards(events)
+		return paid.ListArrears(events)
 	})
 }

@@ -41,8 +41,8 @@ func (s *Service) MoneyApprovers(ctx context.Context, number string) ([]procedur
 	return money.Read(loaded.proc, events).Approvers(), err
 }
 
-// loadPayment returns the payment that payer would record at a stage, for the unit and the period of a task. form is nil
-// if he enters nothing.
+// loadPayment returns the payment that payer would record at a stage, for the unit and the period of a task. form is
+// nil if he enters nothing.
 func (s *Service) loadPayment(
 	ctx context.Context, loaded Loaded, stage procedure.Stage, t record.Task, payer procedure.Actor,
 	form json.RawMessage,
@@ -146,7 +146,8 @@ func (s *Service) addPaymentDoubts(ctx context.Context, loaded Loaded, t record.
 		if err != nil {
 			return err
 		}
-		a.Input.warnings = append(a.Input.warnings, loaded.findOutdated(events, t, loaded.happened.Day, t.OpenedAt)...)
+		due := loaded.findDueTime(events, len(events), t)
+		a.Input.warnings = append(a.Input.warnings, loaded.findOutdated(events, t, loaded.happened.Day, due)...)
 	}
 
 	doubts := filterDoubts(a.Input.warnings)
@@ -181,7 +182,8 @@ func (loaded Loaded) findOutdated(
 ) procedure.Findings {
 	stage, _ := loaded.proc.Stage(t.Stage)
 	after := func(events []procedure.Event) money.Payment {
-		return money.NewPayment(loaded.proc, procedure.Intake{}, events, stage, t.Set, procedure.Actor{}, nil)
+		payment := money.NewPayment(loaded.proc, procedure.Intake{}, events, stage, t.Set, procedure.Actor{}, nil)
+		return payment.OfRound(t.Round)
 	}
 	return after(events[:money.FindFormOfDay(events, day, dueSince)+1]).FindOutdated(after(events), t.ID)
 }
@@ -190,7 +192,8 @@ func (loaded Loaded) findOutdated(
 func (a *assessment) doubtRedatedPayments() {
 	for _, s := range a.slips {
 		if t := s.entry.task; s.day != nil && a.hasPaid(t) {
-			found := a.findOutdated(a.stored[:s.entry.Seq-1], t, s.day.Is, t.OpenedAt)
+			answered := int(s.entry.Seq - 1)
+			found := a.findOutdated(a.stored[:answered], t, s.day.Is, a.findDueTime(a.stored, answered, t))
 			a.warnings = record.AppendOnce(a.warnings, found...)
 		}
 	}

@@ -1,10 +1,21 @@
 package cases
 
 import (
+	"cmp"
+	"time"
+
 	"gongzhi/calendar"
 	"gongzhi/internal/domain/money"
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
 )
+
+// findDueTime returns since when the payment of a task is due. For a period, that may be before the task has opened.
+// answered is as in money.FindPeriod.
+func (loaded Loaded) findDueTime(events []procedure.Event, answered int, t record.Task) time.Time {
+	stage, _ := loaded.proc.Stage(t.Stage)
+	return cmp.Or(money.FindPeriod(loaded.proc, events, answered, stage, t.Round).Due, t.OpenedAt)
+}
 
 // listLaterPeriods returns what is owed for the periods that have ended before today, while the task of an earlier one
 // is open. A periodic payment has one open task at a time.

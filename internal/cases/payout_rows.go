@@ -259,7 +259,7 @@ func (r payoutReader) addSum(p *payout, tr transfer, today payoutForm) {
 		p.Fen = sum.Fen
 		today.reading.noteFields(sum.Fields...)
 	}
-	if sum.IsSuperseded {
+	if sum.IsSuperseded && p.NoSum == "" {
 		p.Notes = append(p.Notes, "本期到期后金额有调整，按调整前的金额计")
 	}
 }

@@ -130,7 +130,7 @@ func (loaded Loaded) listTransfers(events []procedure.Event, t record.Task) []tr
 		case e.Type == procedure.TaskAnswered && answersTask(e, t.ID): // it replaces an answer that was taken back
 			due.answered = i
 			all = []transfer{due}
-			all[0].notePaid(events[:i+1], loaded.firstDayPaid(events, t), t.OpenedAt)
+			all[0].notePaid(events[:i+1], loaded.firstDayPaid(events, t), loaded.findDueTime(events, i, t))
 			if repaid := findFormerRepayment(events, t, i); repaid > i {
 				all[0].made, all[0].inForce = repaid, repaid
 			}
@@ -240,8 +240,8 @@ func (loaded Loaded) readSum(events []procedure.Event, tr transfer) money.Sum {
 		return sumAfter(tr.restated(events))
 	}
 
-	untilPaid := events[:min(tr.answered, tr.inForce+1)]
-	if before, isAdjusted := money.BeforeAdjustment(loaded.proc, untilPaid, stage, tr.task.Round); isAdjusted {
+	period := money.FindPeriod(loaded.proc, events, tr.answered, stage, tr.task.Round)
+	if before, isAdjusted := period.BeforeAdjustment(events[:min(tr.answered, tr.inForce+1)]); isAdjusted {
 		sum := sumAfter(before)
 		sum.IsSuperseded = true
 		return sum

@@ -35,9 +35,9 @@ func (e Every) DescribePeriod(first calendar.Date, n int) string {
 	return fmt.Sprintf("第 %d 期（至 %s）", n, e.LastDay(first, n))
 }
 
-// periodAmountsFormat is the first format in which a period keeps its amount. The payments of earlier definitions were
-// recorded with the amount of their day.
-const periodAmountsFormat = 11
+// HasPeriodAmounts reports whether a period keeps the amount with which it has fallen due. In the formats before 11, a
+// payment has the amount of its day.
+func (d *Definition) HasPeriodAmounts() bool { return d.Format >= 11 }
 
 // compilePeriodRuns tells p how the periods of its periodic stages count, and which of these stages pay by period.
 func (d *Definition) compilePeriodRuns(p *procedure.Procedure) {
@@ -48,7 +48,7 @@ func (d *Definition) compilePeriodRuns(p *procedure.Procedure) {
 			p.PeriodRuns[name] = procedure.PeriodRun{Periods: e, Times: e.Times, From: e.From, Wait: l.Name}
 		}
 		if stage, _ := p.Stage(name); stage.Pays != nil {
-			stage.Pays.IsByPeriod = d.Format >= periodAmountsFormat && !slices.Contains(stage.Asks, stage.Pays.Amount)
+			stage.Pays.IsByPeriod = d.HasPeriodAmounts() && !slices.Contains(stage.Asks, stage.Pays.Amount)
 		}
 	}
 }

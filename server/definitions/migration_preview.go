@@ -262,6 +262,7 @@ func (s *Service) dryRunMigration(ctx context.Context, number string, version in
 		Base:       t.kase.Seq,
 	}
 
+	t.argument.BeginsPeriodAmounts = t.next.Definition.HasPeriodAmounts() && !t.old.Definition.HasPeriodAmounts()
 	t.argument.Form, err = json.Marshal(fit)
 	return t, err
 }

@@ -109,14 +109,7 @@ func (s *Service) findArrears(ctx context.Context, t *migrationTrial, events []p
 
 // lastAmountDue returns the amount of a's payment together with the arrears of earlier standards.
 func lastAmountDue(a procedure.Arrear, paid money.Paid, events []procedure.Event) int64 {
-	listed := paid.ListMissedStandards(events)
-	for _, e := range events {
-		if standard := e.AsStandard(); standard != nil {
-			listed = append(listed, standard.Arrears...)
-		}
-	}
-
-	for _, earlier := range slices.Backward(listed) {
+	for _, earlier := range slices.Backward(paid.ListArrears(events)) {
 		if a.IsOfSamePayment(earlier) {
 			return earlier.Is
 		}

@@ -2,10 +2,12 @@ package sim
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"maps"
 	"math"
 	"net/http"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -150,15 +152,31 @@ func (c *Case) countPayments() map[string]int64 {
 	paid, form := map[string]int64{}, c.filedForm
 	forms := map[string]Object{}
 	var replaced []replacedForm
+	var adjustedOn calendar.Date
+	var last procedure.Answered // of the stages that adjust a 低保 or check that
 	for _, e := range c.Events {
+		var a procedure.Answered
+		if e.Type == procedure.TaskAnswered {
+			c.Decode(e.Data, &a)
+		}
+		adjusts := c.Case.Kind == TemplateKind("subsistence") && strings.HasSuffix(a.Stage, "adjust")
+		if adjusts && last.Answer != "again" {
+			adjustedOn = cmp.Or(c.TaskByID(a.Task).HappenedOn, calendar.DateOf(e.At))
+		}
+		if strings.Contains(a.Stage, "adjust") {
+			last = a
+		}
+
 		if c.changesForm(e) {
-			replaced = append(replaced, replacedForm{form, calendar.DateOf(e.At)})
+			former := replacedForm{form: form, on: calendar.DateOf(e.At)}
 			form = nil
 			c.Decode(e.Fields, &form)
+			if adjusts && form["grant"] != former.form["grant"] {
+				former.adjustedOn = adjustedOn
+			}
+			replaced = append(replaced, former)
 		}
-		if e.Type == procedure.TaskAnswered {
-			var a procedure.Answered
-			c.Decode(e.Data, &a)
+		if a.Task != "" {
 			forms[a.Task] = formOfTransfer(c.TaskByID(a.Task), replaced, form)
 		}
 	}
@@ -180,16 +198,29 @@ func (c *Case) countPayments() map[string]int64 {
 type replacedForm struct {
 	form Object
 	on   calendar.Date
+	// adjustedOn is set if the next one has adjusted a 低保: the day of the first attempt at that.
+	adjustedOn calendar.Date
 }
 
+var lastDayOfPeriod = regexp.MustCompile(`^第 \d+ 期（至 (.+)）$`)
+
 // formOfTransfer returns the form that stood on the day of a backdated answer, and otherwise the latest one. So it does
-// if that day precedes the task, since the whole case was then written up afterwards.
+// if that day precedes the task, since the whole case was then written up afterwards. A month of 低保 is due from its
+// end, and no later adjustment counts for it.
 func formOfTransfer(t cases.TaskView, replaced []replacedForm, latest Object) Object {
-	stood := slices.IndexFunc(replaced, func(r replacedForm) bool { return r.on.After(t.HappenedOn) })
-	if stood < 0 || t.HappenedOn.Before(calendar.DateOf(t.OpenedAt)) {
-		return latest
+	due := calendar.DateOf(t.OpenedAt)
+	if period := lastDayOfPeriod.FindStringSubmatch(t.Subject); period != nil && t.Stage == "monthly_pay" {
+		last, _ := calendar.ParseDate(period[1])
+		due = last.AddDays(1)
 	}
-	return replaced[stood].form
+
+	for _, r := range replaced {
+		isAfterPayment := !t.HappenedOn.Before(due) && r.on.After(t.HappenedOn)
+		if isAfterPayment || !r.adjustedOn.Before(due) {
+			return r.form
+		}
+	}
+	return latest
 }
 
 // changesForm reports whether the fields of an event are the new form. Other events have fields too, such as the
@@ -252,7 +283,10 @@ func (c *Case) returnAndPayAgain(payer *Actor, t cases.TaskView, fen int64, tall
 		c.gainByCorrection()
 	}
 
-	again := c.amountOf(t, c.Form())
+	again := fen
+	if c.Case.Kind != TemplateKind("subsistence") || !isSameValue(returnedForm, c.Form()) {
+		again = c.amountOf(t, c.Form())
+	}
 	tally = append(tally, Payment{State: "paid", Fen: -fen}, Payment{State: "returned", Fen: fen})
 	c.checkPayments(payer, append(slices.Clone(tally), Payment{State: "due", Fen: again}))
 

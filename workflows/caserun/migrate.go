@@ -80,6 +80,8 @@ func (c Control) Migrate(
 		Definition: to.Definition,
 		Confirmed:  to.Confirmed,
 		Standard:   to.Standard,
+
+		BeginsPeriodAmounts: to.BeginsPeriodAmounts,
 	}
 
 	if to.Standard != nil {

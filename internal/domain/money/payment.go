@@ -135,7 +135,7 @@ func (p Payment) FindOutdated(today Payment, task string) (found procedure.Findi
 
 	payout := p.payout()
 	for _, field := range append(payout.Recipients(), payout.Entered.Payee, payout.Entered.Account) {
-		if p.form.text(field) != today.form.text(field) {
+		if p.today.form.text(field) != today.today.form.text(field) {
 			found.Doubt(CodeNewPayee, "", "「%s」在所填付款日期之后已有改动，本次按改动前的内容登记", TitleOf(p.proc, field))
 		}
 	}

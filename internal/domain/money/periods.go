@@ -1,6 +1,9 @@
 package money
 
 import (
+	"slices"
+	"time"
+
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 )
@@ -50,58 +53,89 @@ func roundOpenedBy(e procedure.Event, stage string) (round int, isOfStage bool) 
 	return opened.Round, opened.Stage == stage
 }
 
-// findDueDay returns the day after the period of a stage's round or, if that is not known, the day on which the round
-// has opened.
-func findDueDay(p procedure.Procedure, events []procedure.Event, stage string, round int) (_ calendar.Date, isDue bool) {
-	if first, isKnown := FindFirstDay(p, events, stage); isKnown {
-		return p.PeriodRuns[stage].LastDay(first, round).AddDays(1), true
-	}
+// Period is a round of a stage that pays by period. The zero value stands for any other payment.
+type Period struct {
+	Due time.Time // its end or, if that is not known, the opening of its task
 
-	for _, e := range events {
-		if opened, isOfStage := roundOpenedBy(e, stage); isOfStage && opened == round {
-			return calendar.DateOf(e.At), true
-		}
-	}
-	return calendar.Date{}, false
+	proc   *procedure.Procedure
+	amount string
 }
 
-// BeforeAdjustment returns the events that decide the amount of a stage's round: those before the first answer that has
-// changed the amount after the round fell due. An answer that makes up for a returned one counts with that.
-func BeforeAdjustment(
-	p procedure.Procedure, events []procedure.Event, stage procedure.Stage, round int,
-) (_ []procedure.Event, isAdjusted bool) {
-	if stage.Pays == nil || !stage.Pays.IsByPeriod {
-		return events, false
+// FindPeriod returns the period of a stage's round. answered is the index of the round's answer, or the number of
+// events if it has none.
+func FindPeriod(
+	p procedure.Procedure, events []procedure.Event, answered int, stage procedure.Stage, round int,
+) Period {
+	if stage.Pays == nil || !stage.Pays.IsByPeriod || slices.ContainsFunc(events[answered:], beginsPeriodAmounts) {
+		return Period{}
 	}
-	due, isDue := findDueDay(p, events, stage.Name, round)
-	if !isDue {
+
+	period := Period{proc: &p, amount: stage.Pays.Amount}
+	if first, isKnown := FindFirstDay(p, events[:answered], stage.Name); isKnown {
+		period.Due = p.PeriodRuns[stage.Name].LastDay(first, round).End()
+		return period
+	}
+
+	for _, e := range events[:answered] {
+		if opened, isOfStage := roundOpenedBy(e, stage.Name); isOfStage && opened == round {
+			period.Due = e.At
+			return period
+		}
+	}
+	return Period{}
+}
+
+func beginsPeriodAmounts(e procedure.Event) bool {
+	return e.Type == procedure.CaseMigrated && payloadOf[procedure.Migrated](e).BeginsPeriodAmounts
+}
+
+// BeforeAdjustment returns those of some events that decide the period's amount: the ones before the first answer that
+// has changed the amount after the period fell due. An answer that replaces a returned one has the time of that.
+func (period Period) BeforeAdjustment(events []procedure.Event) (_ []procedure.Event, isAdjusted bool) {
+	if period.proc == nil {
 		return events, false
 	}
 
-	field, isReturned := stage.Pays.Amount, false
+	var entered time.Time
+	isReturned := false
 	for i, e := range events {
 		if e.Type != procedure.TaskAnswered {
 			continue
 		}
-
 		answer := Approval{Event: e, Answered: payloadOf[procedure.Answered](e)}
-		changes := e.CarriedForm() != nil && formAfter(events[:i+1]).fen(field) != formAfter(events[:i]).fen(field)
-		if changes && !isReturned && calendar.DateOf(answer.moment().At).After(due) {
-			return events[:i], true
-		}
+		stage, _ := period.proc.Stage(answer.Stage)
+		option, _ := stage.Option(answer.Answer)
 
-		answered, _ := p.Stage(answer.Stage)
-		option, _ := answered.Option(answer.Answer)
-		isRedone := changes || (option.IsConsent() && answered.IsReviewOf(field))
-		isReturned = option.Returns || (isReturned && !isRedone)
+		if period.isDecidedAt(stage) {
+			if !isReturned {
+				entered = answer.moment().At
+			}
+			isReturned = false
+			changes := formAfter(events[:i+1]).fen(period.amount) != formAfter(events[:i]).fen(period.amount)
+			if changes && entered.After(period.Due) {
+				return events[:i], true
+			}
+		}
+		if stage.IsReviewOf(period.amount) && (option.Returns || option.IsConsent()) {
+			isReturned = option.Returns
+		}
 	}
 	return events, false
+}
+
+// isDecidedAt reports whether a stage enters the period's amount, or a field from which that is computed.
+func (period Period) isDecidedAt(stage procedure.Stage) bool {
+	return slices.ContainsFunc(slices.Concat(stage.Asks, stage.Writes), func(field string) bool {
+		isSource := slices.Contains(period.proc.AmountSources[period.amount], field)
+		return field == period.amount || isSource || field == procedure.Application
+	})
 }
 
 // OfRound returns the payment of one round of its stage. If the amount has been adjusted since that fell due, it has
 // the earlier amount with its approvals, and today's recipient.
 func (p Payment) OfRound(round int) Payment {
-	if before, isAdjusted := BeforeAdjustment(p.proc, p.events, p.stage, round); isAdjusted {
+	period := FindPeriod(p.proc, p.events, len(p.events), p.stage, round)
+	if before, isAdjusted := period.BeforeAdjustment(p.events); isAdjusted {
 		p.Trail = readFocused(p.proc, before, p.focus, p.onlyShown)
 		p.paying = p.instalmentsAt(p.stage, "")
 	}

@@ -1,11 +1,13 @@
 package money
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // Paid is an answer that records a payment.
@@ -33,10 +35,11 @@ func ListPaid(p procedure.Procedure, events []procedure.Event, since calendar.Da
 			continue
 		}
 
-		if last := FindFormOfDay(events[:i], paid.Day, opened[answer.Task].At); last < i-1 {
+		period := FindPeriod(p, events, i, stage, answer.Round)
+		if last := FindFormOfDay(events[:i], paid.Day, cmp.Or(period.Due, opened[answer.Task].At)); last < i-1 {
 			paid.Events = events[:last+1]
 		}
-		paid.Events, _ = BeforeAdjustment(p, paid.Events, stage, answer.Round)
+		paid.Events, _ = period.BeforeAdjustment(paid.Events)
 		all = append(all, paid)
 	}
 	return all
@@ -52,13 +55,18 @@ func (paid Paid) Arrear(change procedure.AmountChange, approver procedure.Holder
 	return procedure.Arrear{AmountChange: change, Payment: paid.Seq, Day: paid.Day, Payer: payer}
 }
 
-// ListMissedStandards returns the arrears from the standards that apply on the payment's day, and that the case has
-// adopted between that day and the payment's entry. No standard has listed them, since it did not know the payment.
-func (paid Paid) ListMissedStandards(events []procedure.Event) (all []procedure.Arrear) {
+// ListArrears returns the differences that the standards which apply on the payment's day have made to it, oldest
+// first. A standard has listed them itself, unless the payment or its day was entered afterwards.
+func (paid Paid) ListArrears(events []procedure.Event) (all []procedure.Arrear) {
 	form := formAfter(paid.Events)
 	for _, e := range events[len(paid.Events):] {
 		standard := e.AsStandard()
-		if standard == nil || e.Seq > paid.Seq || paid.Day.Before(standard.From) {
+		if standard == nil || paid.Day.Before(standard.From) {
+			continue
+		}
+
+		listed := slicex.Filter(standard.Arrears, func(a procedure.Arrear) bool { return a.Payment == paid.Seq })
+		if all = append(all, listed...); len(listed) > 0 {
 			continue
 		}
 

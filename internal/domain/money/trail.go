@@ -304,6 +304,8 @@ func (t *Trail) followPayment(answer Approval, stage procedure.Stage) {
 		t.Advance = &answer
 	}
 	t.instalments = append(t.instalments, t.instalmentsAt(stage, answer.Task)...)
+	period := FindPeriod(t.proc, t.events, len(t.events)-1, stage, answer.Round)
+	t.dueSince[answer.Task] = cmp.Or(period.Due, t.dueSince[answer.Task])
 	t.noteTransfer(answer.Task, transfer{stage: stage.Name, day: calendar.DateOf(answer.moment().At)})
 	t.paidAt = answer.Seq
 

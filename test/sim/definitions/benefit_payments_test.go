@@ -3,6 +3,7 @@ package definitions
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -96,8 +97,10 @@ func TestAnUnpaidMonthKeepsItsAmountAndGoesToTheNewAccount(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		c, director, payer := grantSubsistenceToAccount(w)
 		granted := w.Today()
-		w.Advance(granted.AddMonths(2).AddDays(3).Start())
+		w.Advance(granted.AddMonths(2).End().Add(time.Hour))
 		reportChange(c, director)
+		readjust(c, 0)
+		sim.SendAnswer(c, "readjust_check", "again", sim.Reply{Opinion: "收入有误"}).Must()
 		readjust(c, 1000_00)
 		require.Equal(t, "3200", readPayoutList(t, payer, c).totals["待发放"], "they do not wait for the check")
 		sim.AgreeAt(c, "readjust_check")
@@ -119,5 +122,22 @@ func TestAnUnpaidMonthKeepsItsAmountAndGoesToTheNewAccount(t *testing.T) {
 		rows := requirePayments(t, payer, c, "paid 62220002 1600", "paid 62220002 1600", "paid 62220002 600")
 		require.Equal(t, []string{"本期到期后金额有调整，按调整前的金额计"}, rows[0].Notes)
 		require.Empty(t, sim.PaymentWarnings(c))
+	})
+}
+
+func TestMonthsThatAreEnteredLateHaveTheAccountOfTheirDay(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		c, director, payer := grantSubsistenceToAccount(w)
+		granted := w.Today()
+		w.Advance(granted.AddMonths(2).AddDays(5).Start())
+		beginChange(c, director, "moved").Must()
+		reportAccount(c, director, "62220002").Must()
+		sim.SendAnswer(c, "rebank", "changed", sim.Reply{}).Must()
+
+		for month := 1; month <= 2; month++ {
+			day := granted.AddMonths(month).AddDays(2).String()
+			sim.SendAnswer(c, "monthly_pay", procedure.Paid, sim.Reply{By: payer, Happened: day}).Must()
+		}
+		requirePayments(t, payer, c, "paid 62220001 1600", "paid 62220001 1600")
 	})
 }

@@ -165,6 +165,14 @@ func TestStandard_APaymentThatIsEnteredLateHasItsArrear(t *testing.T) {
 
 		a.apply(120_00, from)
 		require.Equal(t, []int64{20_00}, a.arrears())
+
+		redated := []cases.RightOpinion{{Task: sim.LastTaskOf(c, "first_pay").ID, Day: before}}
+		a.bureau.Post("/cases/"+c.Number+"/corrections", sim.Object{"opinions": redated, "reason": "日期有误"}).Must()
+		w.Observe()
+		if c.Case.Correction != nil {
+			sim.ConfirmCorrection(c)
+		}
+		require.Empty(t, a.arrears())
 	})
 }
 

@@ -44,7 +44,7 @@ func (d *Definition) compilePeriodRuns(p *procedure.Procedure) {
 	p.PeriodRuns = map[string]procedure.PeriodRun{}
 	for _, name := range p.PeriodicStages {
 		if l := d.repetitionOf(name); l != nil {
-			e := *l.Every
+			e := Every{Period: l.Every.Period, Times: l.Every.Times, From: l.Every.From}
 			p.PeriodRuns[name] = procedure.PeriodRun{Periods: e, Times: e.Times, From: e.From, Wait: l.Name}
 		}
 		if stage, _ := p.Stage(name); stage.Pays != nil {

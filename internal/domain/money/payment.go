@@ -37,7 +37,7 @@ type Payment struct {
 	Hidden []string          // the fields whose values no text may quote
 	Open   []procedure.Stage // the stages of the case that await an answer
 
-	today  *Trail // differs from Trail for an earlier period: see OfRound
+	today  *Trail // nil unless Trail ends before an adjustment: see OfRound
 	stage  procedure.Stage
 	payer  procedure.Actor
 	tiers  []procedure.Tier
@@ -56,7 +56,7 @@ func NewPayment(
 	form json.RawMessage,
 ) Payment {
 	trail := readFocused(p, events, focusOf(p, stage, set), p.NamesShownFields())
-	payment := Payment{Trail: trail, today: trail, stage: stage, payer: payer}
+	payment := Payment{Trail: trail, stage: stage, payer: payer}
 	if form != nil {
 		payment.enterAnswer(procedure.Event{Seq: math.MaxInt64, Actor: payer}, stage, form, false)
 	}
@@ -79,7 +79,7 @@ func (p Payment) ApprovalsOfOthers() []Approval {
 // DescribeApprovals says who has approved which amounts. Of joint signers it names the last. It quotes no amount that a
 // formula has replaced since, and no adviser.
 func (p Payment) DescribeApprovals() (found procedure.Findings) {
-	if p.Trail != p.today {
+	if p.today != nil {
 		amount := p.describe(p.amountsToPay(), p.proc.Amounts...)
 		found.Fine("payment.earlier_amount", "", "本期按调整前的%s发放，申请表中为调整后的金额", amount)
 	}
@@ -121,7 +121,7 @@ func (p Payment) Doubts() procedure.Findings {
 	}
 	found = slices.Concat(found, p.findUncheckedCut(), p.findHigherTiers())
 
-	p.Trail = p.today
+	p = p.withAllEvents()
 	return slices.Concat(found,
 		p.findNewPayees(), p.findSecondPayees(), p.findReportedPayees(), p.findAccountsOfFormerPayees())
 }
@@ -133,9 +133,10 @@ func (p Payment) FindOutdated(today Payment, task string) (found procedure.Findi
 		found.Doubt(CodeUnapproved, "", "金额在所填付款日期之后已有改动，本次按改动前的金额登记")
 	}
 
+	p, today = p.withAllEvents(), today.withAllEvents()
 	payout := p.payout()
 	for _, field := range append(payout.Recipients(), payout.Entered.Payee, payout.Entered.Account) {
-		if p.today.form.text(field) != today.today.form.text(field) {
+		if p.form.text(field) != today.form.text(field) {
 			found.Doubt(CodeNewPayee, "", "「%s」在所填付款日期之后已有改动，本次按改动前的内容登记", TitleOf(p.proc, field))
 		}
 	}

@@ -1,6 +1,7 @@
 package money
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -136,8 +137,14 @@ func (period Period) isDecidedAt(stage procedure.Stage) bool {
 func (p Payment) OfRound(round int) Payment {
 	period := FindPeriod(p.proc, p.events, len(p.events), p.stage, round)
 	if before, isAdjusted := period.BeforeAdjustment(p.events); isAdjusted {
-		p.Trail = readFocused(p.proc, before, p.focus, p.onlyShown)
+		p.today, p.Trail = p.Trail, readFocused(p.proc, before, p.focus, p.onlyShown)
 		p.paying = p.instalmentsAt(p.stage, "")
 	}
+	return p
+}
+
+// withAllEvents undoes OfRound, for the checks of who is paid.
+func (p Payment) withAllEvents() Payment {
+	p.Trail = cmp.Or(p.today, p.Trail)
 	return p
 }

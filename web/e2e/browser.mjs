@@ -284,7 +284,15 @@ export async function go(page, path) {
 /** Goes to a page as a user does, at any width: by an entry of the menu, and then by one of its views. */
 export async function byMenu(page, entry, view) {
   const menu = (name) => page.getByRole("navigation", { name, exact: true });
-  await menu("主菜单").getByRole("link", { name: entry }).click();
+  const link = menu("主菜单").getByRole("link", { name: entry });
+  const more = menu("主菜单").getByRole("button", { name: /^更多/ });
+  await link.or(more).first().waitFor();
+  if (await link.isVisible()) {
+    await link.click();
+  } else {
+    await more.click();
+    await page.getByRole("menuitem", { name: entry }).click();
+  }
   if (view) {
     await menu(entry).getByRole("link", { name: view, exact: true }).click();
   }

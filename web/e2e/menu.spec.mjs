@@ -17,50 +17,45 @@ const menu = (page, name = "主菜单") => page.getByRole("navigation", { name, 
 const current = (page, name) => menu(page, name).locator("[aria-current]");
 const paths = (nav) => nav.getByRole("link").evaluateAll((all) => all.map((a) => a.getAttribute("href")));
 
-/** Follows a link of a menu, and waits for its page. */
-async function follow(page, nav, path) {
-  await nav.locator(`a[href="${path}"]`).click();
-  await nav.locator(`a[href="${path}"][aria-current]`).waitFor();
-  await page.locator("main h1").first().waitFor();
-  assert.ok((await overflow(page)) <= 0, `${path} is wider than the screen`);
+/** Waits for the page that a menu has opened. */
+async function shown(page) {
+  await page.locator("main:not([aria-busy=true]) h1").first().waitFor();
+  assert.ok((await overflow(page)) <= 0, `${page.url()} is wider than the screen`);
 }
 
 describe("the menu", () => {
-  it("has at most seven entries for everybody, and all fit the narrowest phone", () =>
+  it("has four entries for everybody, and all fit the narrowest phone", () =>
     at.visit("phone", async (page) => {
       await page.setViewportSize({ width: 320, height: 640 });
       for (const [role, login] of posts) {
         await enter(page, login);
-        assert.ok((await paths(menu(page))).filter((path) => path !== "/launch").length <= 7, role);
-        const last = await menu(page).getByRole("link").last().boundingBox();
+        assert.equal(await menu(page).locator(".entry").count(), 4, role);
+        const last = await menu(page).locator(".entry").last().boundingBox();
         assert.ok(last.x + last.width <= 320.5, role);
       }
     }));
 
   for (const [login, reached] of [
-    ["ops.bai", ["/ops", "/registers"]],
-    ["admin.shui", ["/definitions", "/admin/sign-in"]],
-    ["jd01.jin", ["/launch", "/polls", "/elections", "/contracts", "/deadlines"]],
+    ["ops.bai", { 运行监控: "/ops", 清单和台账: "/lists" }],
+    ["admin.shui", { 管理: "/admin/setup" }],
+    ["jd01.jin", { 发起事项: "/launch", 办件: "/cases", 公告: "/notices" }],
   ]) {
     it(`leads ${login} to each page on a phone`, () =>
       at.visit("phone", async (page) => {
         await enter(page, login);
         await shot(page, `menu-${login}`);
         assert.deepEqual(await violations(page), []);
-        const seen = [];
         const views = page.locator("nav.views");
-        for (const entry of await paths(menu(page))) {
-          await follow(page, menu(page), entry);
-          seen.push(entry);
+        for (const [entry, path] of Object.entries(reached)) {
+          await byMenu(page, entry);
+          await page.waitForURL(`**${path}`);
+          await shown(page);
           for (const view of await paths(views)) {
-            await follow(page, views, view);
-            seen.push(view);
+            await views.locator(`a[href="${view}"]`).click();
+            await views.locator(`a[href="${view}"][aria-current]`).waitFor();
+            await shown(page);
           }
         }
-        assert.deepEqual(
-          reached.filter((path) => !seen.includes(path)),
-          [],
-        );
       }));
   }
 
@@ -87,7 +82,7 @@ describe("the menu", () => {
         await page.waitForURL(`**${path}**`);
         await page.locator("main h1").first().waitFor();
         assert.ok((await overflow(page)) <= 0, `${path} is wider than a phone`);
-        assert.equal(await current(page).innerText(), "运行监控");
+        assert.equal(await current(page).innerText(), "更多");
       }
     }));
 

@@ -1,44 +1,92 @@
-import { PlusOutlined } from "@ant-design/icons";
+import { AppstoreOutlined, PlusOutlined } from "@ant-design/icons";
+import { Dropdown, type MenuProps } from "antd";
 import { Fragment, type ReactNode } from "react";
-import { Link, NavLink, useLocation } from "react-router";
+import { Link, NavLink, useLocation, useNavigate } from "react-router";
+import { HandbookLink } from "../components/HandbookLink";
+import { useIsNarrow } from "../components/useIsNarrow";
+import { Inbox } from "../features/inbox/Inbox";
 import { requiredTasks } from "./firstPage";
 import { isAt, type MenuEntry, viewAt } from "./menu";
 import { useMe } from "./session";
 import { useCounts } from "./TopBar";
+import { useAccountItems } from "./useAccountItems";
 
-/** The menu at the left. On phones the same links are the bottom bar. */
+/** The menu at the left, or on a phone the bottom bar. */
 export function MainMenu({ entries }: { entries: MenuEntry[] }) {
-  const { pathname } = useLocation();
-  const launches = useMe().menu.includes("launch");
-  const counts = useCounts().data;
-  const todo = counts ? requiredTasks(counts) + (counts.duties ?? 0) : 0;
+  const isNarrow = useIsNarrow();
   return (
     <nav className="side" aria-label="主菜单">
-      <div className="menu">
-        {launches && (
-          <NavLink to="/launch" className="entry entry-launch">
-            <PlusOutlined aria-hidden />
-            <span>
-              发起<span className="only-wide">事项</span>
-            </span>
-          </NavLink>
-        )}
-        <Grouped items={entries}>
-          {(entry) => {
-            const to = entry.views[0]?.to ?? "/";
-            return (
-              <Link to={to} className="entry" aria-current={isAt(entry, pathname) ? "true" : undefined}>
-                <span aria-hidden>
-                  <entry.Icon />
-                </span>
-                <span>{entry.label}</span>
-                {to === "/desk" && todo > 0 && <span className="entry-count num">{todo > 99 ? "99+" : todo}</span>}
-              </Link>
-            );
-          }}
-        </Grouped>
-      </div>
+      <div className="menu">{isNarrow ? <BottomEntries entries={entries} /> : <SideEntries entries={entries} />}</div>
     </nav>
+  );
+}
+
+function SideEntries({ entries }: { entries: MenuEntry[] }) {
+  return (
+    <>
+      {useMe().menu.includes("launch") && (
+        <NavLink to="/launch" className="entry entry-launch">
+          <PlusOutlined aria-hidden />
+          发起事项
+        </NavLink>
+      )}
+      <Grouped items={entries}>{(entry) => <EntryLink entry={entry} />}</Grouped>
+    </>
+  );
+}
+
+/** The first two entries, the messages, and a menu with everything else. */
+function BottomEntries({ entries }: { entries: MenuEntry[] }) {
+  const me = useMe();
+  const { pathname } = useLocation();
+  const navigate = useNavigate();
+  const others = entries.slice(2);
+  const launch = { key: "/launch", label: "发起事项", onClick: () => navigate("/launch") };
+  const items: MenuProps["items"] = [
+    ...(me.menu.includes("launch") ? [launch] : []),
+    ...others.map((entry) => ({ key: entry.label, label: entry.label, onClick: () => navigate(pathOf(entry)) })),
+    { key: "handbook", label: <HandbookLink /> },
+    { type: "divider" },
+    { type: "group", key: "name", label: me.user.name },
+    ...useAccountItems(),
+  ];
+
+  return (
+    <>
+      {entries.slice(0, 2).map((entry) => (
+        <EntryLink key={entry.label} entry={entry} />
+      ))}
+      <Inbox counts={useCounts().data} />
+      <Dropdown menu={{ items, className: "more-menu" }} trigger={["click"]} placement="topRight">
+        <button
+          type="button"
+          className="entry"
+          aria-label={`更多，${me.user.name}，打开菜单`}
+          aria-current={others.some((entry) => isAt(entry, pathname)) ? "true" : undefined}
+        >
+          <AppstoreOutlined aria-hidden />
+          更多
+        </button>
+      </Dropdown>
+    </>
+  );
+}
+
+const pathOf = (entry: MenuEntry) => entry.views[0]?.to ?? "/";
+
+function EntryLink({ entry }: { entry: MenuEntry }) {
+  const { pathname } = useLocation();
+  const counts = useCounts().data;
+  const todo = counts ? requiredTasks(counts) + (counts.duties ?? 0) : 0;
+  const to = pathOf(entry);
+  return (
+    <Link to={to} className="entry" aria-current={isAt(entry, pathname) ? "true" : undefined}>
+      <span aria-hidden>
+        <entry.Icon />
+      </span>
+      <span>{entry.label}</span>
+      {to === "/desk" && todo > 0 && <span className="entry-count num">{todo > 99 ? "99+" : todo}</span>}
+    </Link>
   );
 }
 

@@ -1,21 +1,31 @@
 import { DownOutlined, ReadOutlined, SearchOutlined } from "@ant-design/icons";
 import { useQuery } from "@tanstack/react-query";
-import { App, Button, Dropdown, Input, type InputRef, type MenuProps } from "antd";
+import { Button, Dropdown, Input, type InputRef } from "antd";
 import { useEffect, useRef, useState } from "react";
 import { Link, useNavigate } from "react-router";
 import { api, data } from "../api/client";
-import { errorMessage } from "../api/errors";
 import { keys } from "../api/keys";
-import type { Me } from "../api/types";
 import { HandbookLink } from "../components/HandbookLink";
 import { PlainForm } from "../components/PlainForm";
+import { useIsNarrow } from "../components/useIsNarrow";
 import { Inbox } from "../features/inbox/Inbox";
 import { isTyping } from "../lib/keyboard";
 import { appointments } from "../lib/posts";
 import { DemoClock } from "./DemoClock";
-import { useMe, useSignOut, useSwitchPost } from "./session";
+import { useMe } from "./session";
+import { useAccountItems } from "./useAccountItems";
 
+/** The bar above every page. On a phone the bottom bar has its links, and only the demo's clock stays. */
 export function TopBar() {
+  const counts = useCounts().data;
+  if (useIsNarrow()) {
+    return (
+      <header className="top">
+        <DemoClock />
+      </header>
+    );
+  }
+
   return (
     <header className="top">
       <Link to="/desk" className="brand" aria-label="共治，返回工作台">
@@ -30,7 +40,7 @@ export function TopBar() {
         <HandbookLink className="top-handbook">
           <ReadOutlined aria-hidden /> 手册
         </HandbookLink>
-        <Inbox counts={useCounts().data} />
+        <Inbox counts={counts} />
         <PostMenu />
       </div>
     </header>
@@ -80,58 +90,10 @@ export function useCounts() {
   });
 }
 
-/** The user's posts and account. The preferred post is used where several posts fit. */
 function PostMenu() {
   const me = useMe();
-  const navigate = useNavigate();
-  const { message } = App.useApp();
-  const switchPost = useSwitchPost();
-  const signOut = useSignOut();
-
+  const items = useAccountItems();
   const posts = appointments(me.posts);
-  const isActive = (p: Me["active"]) => p.unit === me.active.unit && p.role_name === me.active.role_name;
-
-  const go = async (id: string) => {
-    try {
-      await switchPost(id);
-      navigate("/desk");
-    } catch (error) {
-      message.warning(errorMessage(error));
-    }
-  };
-  const items: MenuProps["items"] = [
-    {
-      type: "group",
-      key: "posts",
-      label: posts.length > 1 ? "我的岗位（办理时无需切换）" : "我的岗位",
-      children: posts.map((p) => ({
-        key: `post:${p.id}`,
-        label: `${p.unit_name} · ${p.role_name}${isActive(p) && posts.length > 1 ? "（常用）" : ""}`,
-        disabled: isActive(p),
-        onClick: () => go(p.id),
-      })),
-    },
-    ...(me.represents.length > 0
-      ? [
-          {
-            type: "group" as const,
-            key: "represents",
-            label: "受托代理",
-            children: me.represents.map((r) => ({
-              key: `for:${r.user}`,
-              label: `代 ${r.name}，至 ${r.until}`,
-              disabled: true,
-            })),
-          },
-        ]
-      : []),
-    { type: "divider" },
-    { key: "delegations", label: "委托授权", onClick: () => navigate("/delegations") },
-    { key: "notify", label: "通知设置", onClick: () => navigate("/account/notify") },
-    { key: "account", label: "我的账号", onClick: () => navigate("/account") },
-    { key: "feedback", label: "投诉建议", onClick: () => navigate("/feedback") },
-    { key: "out", label: "退出登录", onClick: () => void signOut() },
-  ];
   return (
     <Dropdown menu={{ items }} trigger={["click"]} placement="bottomRight">
       <Button

@@ -34,8 +34,6 @@ export interface MenuView {
   to: string;
   /** A second address that belongs to the view. */
   also?: string;
-  /** Whether the view belongs to another entry, and this one only leads to it. */
-  isLink?: boolean;
   label: string;
   group?: string;
 }

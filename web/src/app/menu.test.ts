@@ -37,8 +37,8 @@ it("shows an entry with those of its views that the user has", () => {
   });
 });
 
-it("leads from the lists and registers to the contracts, which stay a view of the cases", () => {
-  expect(pages(everything).清单和台账).toEqual(["/lists", "/registers", "/payments", "/contracts"]);
+it("has the contracts under one entry only", () => {
+  expect(pages(everything).清单和台账).toEqual(["/lists", "/registers", "/payments"]);
   const open = menuOf(everything).filter((e) => isAt(e, "/contracts"));
   expect(open.map((e) => e.label)).toEqual(["办件"]);
 });

@@ -69,7 +69,6 @@ const entries: MenuEntry[] = [
       { key: "lists", to: "/lists", label: "清单" },
       { key: "registers", to: "/registers", label: "台账" },
       { key: "registers", to: "/payments", label: "付款" },
-      { key: "contracts", to: "/contracts", label: "合同", isLink: true },
     ],
   },
   {
@@ -97,11 +96,7 @@ const entries: MenuEntry[] = [
 /** The user's entries, each with the views that the user has. */
 export function menuOf(me: Me): MenuEntry[] {
   const has = (view: MenuView) => me.menu.includes(view.key) && (view.when?.(me) ?? true);
-  return entries.map((e) => ({ ...e, views: e.views.filter(has) })).filter((e) => ownViews(e).length > 0);
-}
-
-function ownViews(entry: MenuEntry): MenuView[] {
-  return entry.views.filter((view) => !view.isLink);
+  return entries.map((e) => ({ ...e, views: e.views.filter(has) })).filter((e) => e.views.length > 0);
 }
 
 function isBelow(pathname: string, parent: string | undefined): boolean {
@@ -110,12 +105,12 @@ function isBelow(pathname: string, parent: string | undefined): boolean {
 
 /** Whether a path is at or below one of the entry's views. */
 export function isAt(entry: MenuEntry, pathname: string): boolean {
-  return ownViews(entry).some((view) => isBelow(pathname, view.to) || isBelow(pathname, view.also));
+  return entry.views.some((view) => isBelow(pathname, view.to) || isBelow(pathname, view.also));
 }
 
 /** The view that a path shows. A page below a view, such as one case, shows none. */
 export function viewAt(entry: MenuEntry, pathname: string): MenuView | undefined {
-  return ownViews(entry).find((view) => pathname === view.to || pathname === view.also);
+  return entry.views.find((view) => pathname === view.to || pathname === view.also);
 }
 
 // Each of these is at the address of its own name. The server decides on all other pages.

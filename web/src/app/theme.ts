@@ -49,7 +49,7 @@ export const theme: ThemeConfig = {
     motionDurationSlow: "0.16s",
   },
   components: {
-    Table: { headerBg: "#eef2f1", cellPaddingBlock: 10, cellPaddingInline: 12, headerColor: colors.grey },
+    Table: { headerBg: "#eef2f1", cellPaddingBlock: 7, cellPaddingInline: 10, headerColor: colors.grey },
     // Field errors are not red, which is reserved for missed deadlines and destructive actions.
     Form: { labelRequiredMarkColor: colors.amber, itemMarginBottom: 20 },
     Button: { defaultShadow: "none", primaryShadow: "none", dangerShadow: "none", fontWeight: 500 },

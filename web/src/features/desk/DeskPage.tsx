@@ -7,6 +7,7 @@ import { useCounts } from "../../app/TopBar";
 import { TextFilter } from "../../components/Filters";
 import { LinkButton } from "../../components/LinkButton";
 import { useFilters } from "../../components/useFilters";
+import { useIsNarrow } from "../../components/useIsNarrow";
 import { longDay } from "../../lib/dates";
 import { oneOf } from "../../lib/filters";
 import { useDuties, useTasks } from "./api";
@@ -51,6 +52,7 @@ function useRowCounts(today: string) {
 export function Component() {
   const me = useMe();
   const today = useToday();
+  const isNarrow = useIsNarrow();
   const counts = useRowCounts(today);
   const [search, set] = useFilters();
   const tab = oneOf(search.get("tab"), tabs) ?? "todo";
@@ -77,7 +79,7 @@ export function Component() {
           onChoose={(d) => set({ tab: undefined, due: d })}
         />
         {me.menu.includes("meeting") && <LinkButton to="/meeting">联席会议</LinkButton>}
-        {me.menu.includes("launch") && <LinkButton to="/launch">发起事项</LinkButton>}
+        {isNarrow && me.menu.includes("launch") && <LinkButton to="/launch">发起事项</LinkButton>}
       </div>
       <div className="panel desk">
         <search className="only-wide desk-filters" aria-label="筛选工作台">

@@ -1,5 +1,5 @@
 import { BellOutlined } from "@ant-design/icons";
-import { App, Badge, Button, Drawer, Grid, Switch } from "antd";
+import { App, Button, Drawer, Switch } from "antd";
 import { useState } from "react";
 import { Link } from "react-router";
 import { errorMessage } from "../../api/errors";
@@ -7,6 +7,7 @@ import type { Counts, Message } from "../../api/types";
 import { features } from "../../app/features";
 import { EmptyState } from "../../components/Loaded";
 import { LoadedPages } from "../../components/LoadedList";
+import { useIsNarrow } from "../../components/useIsNarrow";
 import { moment } from "../../lib/dates";
 import { useMessages, useRead } from "./api";
 import { caseLinkOf } from "./caseLink";
@@ -15,19 +16,24 @@ import "./inbox.css";
 /** The bell button in the top bar, and the drawer that lists the user's notifications, newest first. */
 export function Inbox({ counts }: { counts?: Counts }) {
   const [open, setOpen] = useState(false);
-  const wide = Grid.useBreakpoint().md;
+  const isNarrow = useIsNarrow();
   const unread = counts?.messages ?? 0;
   return (
     <>
-      <button type="button" className="inbox" onClick={() => setOpen(true)} aria-label={`消息，${unread} 条未读`}>
-        <Badge count={unread} size="small" overflowCount={99} color="#12565c">
-          <BellOutlined aria-hidden />
-        </Badge>
+      <button
+        type="button"
+        className={isNarrow ? "entry" : "inbox"}
+        onClick={() => setOpen(true)}
+        aria-label={`消息，${unread} 条未读`}
+      >
+        <BellOutlined aria-hidden />
+        {isNarrow && "消息"}
+        {unread > 0 && <span className="entry-count num">{unread > 99 ? "99+" : unread}</span>}
       </button>
       <Drawer
         open={open}
         onClose={() => setOpen(false)}
-        size={wide ? 460 : "100%"}
+        size={isNarrow ? "100%" : 460}
         title="消息"
         destroyOnHidden
         extra={

@@ -24,6 +24,8 @@ export const theme: ThemeConfig = {
     colorPrimary: colors.accent,
     colorInfo: colors.accent,
     // The shades that antd derives from this dark accent are too dark as a background for text.
+    colorPrimaryBg: "#e6f0f0",
+    colorPrimaryBgHover: "#d5e5e6",
     colorInfoBg: "#e6f0f0",
     colorInfoBorder: "#b3cdcf",
     colorLink: colors.accent,

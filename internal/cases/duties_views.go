@@ -97,7 +97,8 @@ func (s *Service) CountsWithDuties(ctx context.Context, who *access.Principal) (
 	for _, d := range s.listOwnDuties(ctx, who) {
 		switch {
 		case d.Optional:
-		case len(d.Tasks) > 0: // Todo has counted them
+		case len(d.Tasks) > 0: // Todo has counted each, and the desk has one row for all
+			counts.Duties -= len(d.Tasks) - 1
 		case d.Task != "" && !slices.Contains(replaced, d.Task): // Todo has counted it
 			replaced = append(replaced, d.Task)
 		default:

@@ -130,6 +130,6 @@ type Counts struct {
 	Messages        int `json:"messages" doc:"the number of the caller's own unread messages, counted up to 1000"`
 	Optional        int `json:"optional,omitempty" doc:"the number of tasks in todo that may be left unanswered"`
 	OverdueOfOthers int `json:"overdue_of_others,omitempty" doc:"the number of tasks that box=overdue lists with others=true"`
-	// Duties is how many duties wait for the user besides Todo. The other numbers count tasks only.
-	Duties int `json:"duties,omitempty" doc:"the number of duties that wait for the caller besides todo; absent in the event stream"`
+	// Duties is what the duties add to Todo for the rows of the desk. The other numbers count tasks only.
+	Duties int `json:"duties,omitempty" doc:"the number of duties that wait for the caller besides todo, less the further tasks that one duty answers together; absent in the event stream"`
 }

@@ -88,3 +88,9 @@ it("lists one duty in place of all the tasks that it answers", () => {
   const meeting = duty("meeting", { tasks: ["a", "b"] });
   expect(mergeRows([task("a"), task("b"), task("c")], [meeting], "due")).toEqual([task("c"), meeting]);
 });
+
+it("counts each late case of a duty that answers several", () => {
+  const tasks = [paying("a", { my: true }), paying("b", { my: true }), paying("c", { my: true, card: "" })];
+  const own = { tasks, duties: [duty("meeting", { card: "red", tasks: ["a", "b", "c"] })] };
+  expect(addDuties({ red: 2 } as Counts, own, { tasks: [], duties: [] }, today).red).toBe(2);
+});

@@ -34,22 +34,29 @@ export interface Box {
 
 /**
  * The counts of tasks with the duties added, less the tasks that have no row. Optional duties do not count. The box
- * `late` has only other people's work, and so has its count.
+ * `late` has only other people's work, and so has its count. A duty that is due counts for each of its cases that is.
  */
 export function addDuties(counts: Counts, own: Box, late: Box, today: string): Counts {
   const hidden = listHiddenTasks(own);
-  const count = (due: "today" | "yellow" | "red") =>
-    counts[due] +
-    own.duties.filter((duty) => isDue(duty, due, today)).length -
-    hidden.filter((row) => isDue(row.task, due, today)).length;
+  const count = (due: "today" | "yellow" | "red") => {
+    const tasks = hidden.filter((row) => isDue(row.task, due, today));
+    const duties = own.duties.filter((duty) => isDue(duty, due, today));
+    return counts[due] + countCases({ tasks, duties }) - tasks.length;
+  };
   return {
     ...counts,
     todo: counts.todo + (counts.duties ?? 0),
-    overdue: (counts.overdue_of_others ?? 0) + late.duties.length - listHiddenTasks(late).length,
+    overdue: (counts.overdue_of_others ?? 0) + countCases(late) - listHiddenTasks(late).length,
     today: count("today"),
     yellow: count("yellow"),
     red: count("red"),
   };
+}
+
+/** Counts each duty once, or once for each of the box's tasks that it answers together. */
+function countCases({ tasks, duties }: Box): number {
+  const answered = (duty: Duty) => tasks.filter((row) => duty.tasks?.includes(row.task.id)).length;
+  return duties.reduce((sum, duty) => sum + Math.max(answered(duty), 1), 0);
 }
 
 type Task = TaskRow["task"];

@@ -43,3 +43,19 @@ it("leaves out whoever hands the task on, and the posts that only he holds", () 
     ["人员", "示例-金街（梧桐里街道 街道经办）"],
   ]);
 });
+
+it("offers a custom post once, in a role to which a task can go", () => {
+  const custom = (title: string, ...roles: string[]): Person => ({
+    user: title,
+    name: title,
+    posts: roles.map((role) => ({ ...post("XW-01", "梧桐里街道", role, title), custom: title })),
+  });
+  const staff = [
+    custom("书记", "unit.reader", "own.street.书记"),
+    custom("科长", "street.office", "own.street.科长"),
+    custom("科员", "assistant", "street.party"),
+    custom("顾问", "unit.reader"),
+  ];
+  const roles = targetOptions(staff, "")[0]?.options?.map((o) => JSON.parse(o.value ?? "")[1]);
+  expect(roles).toEqual(["own.street.书记", "own.street.科长", "street.party"]);
+});

@@ -1,5 +1,5 @@
 import { Select } from "antd";
-import type { ActionOffer, Person } from "../../api/types";
+import type { ActionOffer, Person, Post } from "../../api/types";
 import type { ActInput } from "../../components/useAct";
 import { type Choice, choice, personChoice, usePeople } from "../../components/usePeople";
 
@@ -51,6 +51,19 @@ function targetOf(key: string): Target {
   return user ? { unit, user } : { unit, role };
 }
 
+/** The roles in which somebody only reads, drafts or acts by name. No task can go to them. */
+const unaddressed = ["assistant", "unit.reader", "district.reader", "member", "purchase.agent"];
+
+/** Returns the one row of each post to which a task can go. A custom post has a row for each duty, and its own counts. */
+function addressedPosts({ posts }: Person): Person["posts"] {
+  const rows = posts.filter((p) => !unaddressed.includes(p.role));
+  const isOwn = (p: Post) => p.role.startsWith("own.");
+  return rows.filter((row) => {
+    const duties = row.custom ? rows.filter((p) => p.custom === row.custom && p.unit === row.unit) : [row];
+    return row === (duties.find(isOwn) ?? duties[0]);
+  });
+}
+
 /** The posts that a text names, and then the people whom it finds, each in every unit where he has a post. */
 export function targetOptions(people: Person[], text: string, { near, without }: TargetHints = {}): Choice[] {
   const words = text.normalize("NFKC").toLowerCase().split(/\s+/);
@@ -63,7 +76,8 @@ export function targetOptions(people: Person[], text: string, { near, without }:
   for (const { person, post } of held) {
     const { unit, role, unit_name, role_name } = post;
     const asPost = keyOf({ unit, role });
-    if (words.every((word) => `${unit_name} ${role_name}`.toLowerCase().includes(word))) {
+    const isNamed = words.every((word) => `${unit_name} ${role_name}`.toLowerCase().includes(word));
+    if (isNamed && addressedPosts(person).includes(post)) {
       posts.set(asPost, choice(asPost, role_name, unit_name));
     }
     const asPerson = keyOf({ unit, user: person.user });

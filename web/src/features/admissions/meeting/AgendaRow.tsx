@@ -3,7 +3,7 @@ import { Field } from "../../../components/Field";
 import { plainDay } from "../../../lib/dates";
 import type { Item } from "./api";
 import { answerNames, reportNames } from "./application";
-import { type Draft, isUnsent, liveEntry, meetingOf, resultOf, scopeOf, type Typed } from "./draft";
+import { type Draft, isUnsent, liveEntry, meetingOf, resultOf, scopeOf, type Typed, withAnswer } from "./draft";
 import { CaseLink, Facts } from "./ItemParts";
 import { ScopeFields } from "./ScopeFields";
 
@@ -86,7 +86,7 @@ function ResultFields({ item, typed, onType }: Pick<Props, "item" | "onType"> & 
           name={item.number}
           options={answers}
           value={typed.answer ?? noResult}
-          onChange={({ target: { value } }) => onType({ ...typed, answer: value === noResult ? undefined : value })}
+          onChange={({ target: { value } }) => onType(withAnswer(typed, value === noResult ? undefined : value))}
         />
         {admits && (
           <Select

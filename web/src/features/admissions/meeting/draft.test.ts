@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { Entry, Item } from "./api";
 import { findShortLead, listOpinionLines, listWarnings, reservedFirst } from "./application";
-import { afterSending, type Draft, emptyDraft, findGap, inputOf, isUnsent, lacksMinutes, type Typed } from "./draft";
+import { afterSending, type Draft, emptyDraft, findGap, inputOf, isUnsent, lacksMinutes, type Typed, withAnswer } from "./draft";
 
 const form = { term: "temporary", start: "2026-11-16", end: "2026-12-20", fen: 500, person_days: 3, communities: [] };
 const item = { number: "1", form, reports: "final", enters: true } as Item;
@@ -16,6 +16,12 @@ const typing = (typed: Partial<Typed>): Draft => ({
 });
 
 describe("the results of a meeting", () => {
+  it("keeps conditions from becoming the reason of a rejection", () => {
+    const rejected = withAnswer({ answer: "agree_if", opinion: "不得入户", set: {} }, "object");
+    expect(findGap(item, rejected)).toBe("请填写不予准入的理由");
+    expect(withAnswer(rejected, "agree_if").opinion).toBe("不得入户");
+  });
+
   it("sends only the values that differ, and only those that the chosen answer shows", () => {
     const typed = { opinion: "减半", set: { fen: 0, person_days: 3 } };
     const sent = (answer: NonNullable<Typed["answer"]>) => inputOf(item, answer, typing({ ...typed, answer }));

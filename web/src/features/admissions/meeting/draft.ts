@@ -11,6 +11,14 @@ export interface Typed {
   answer?: EntryInput["answer"];
   opinion: string;
   set: Partial<Scope>;
+  /** What was typed for the other answers, which comes back with them. */
+  others?: Partial<Record<EntryInput["answer"], string>>;
+}
+
+/** Returns a result with another answer. Conditions and reasons belong to the answer for which they were typed. */
+export function withAnswer(typed: Typed, answer: Typed["answer"]): Typed {
+  const others = typed.answer ? { ...typed.others, [typed.answer]: typed.opinion } : typed.others;
+  return { ...typed, answer, opinion: (answer && others?.[answer]) ?? "", others };
 }
 
 export interface Draft {

@@ -227,7 +227,11 @@ var surnames = map[string]string{
 	"曾": "zeng", "单": "shan", "解": "xie", "仇": "qiu", "区": "ou", "朴": "piao", "查": "zha", "乐": "yue",
 	"覃": "qin", "翟": "zhai", "盖": "ge", "缪": "miao", "种": "chong", "召": "shao", "折": "she", "秘": "bi",
 	"繁": "po", "员": "yun", "隗": "wei", "沈": "shen", "尉迟": "yuchi", "长孙": "zhangsun",
+	"都": "du", "薄": "bo", "卜": "bu", "阚": "kan", "么": "yao", "粘": "nian", "乜": "nie", "万俟": "moqi",
 }
+
+// givenNames spells the characters that are read otherwise in a given name than in most words.
+var givenNames = strings.NewReplacer("长", "chang", "晟", "sheng", "泊", "bo", "靓", "liang")
 
 // spellName returns a name in pinyin without tones, as a login: 曾志强 is zengzhiqiang. A login appears in every record
 // and is never erased, so it is not made from the phone number, which is stored encrypted and shown to few.
@@ -239,7 +243,7 @@ func spellName(name string) string {
 		}
 	}
 
-	spelled += strings.Join(pinyin.LazyPinyin(name, pinyin.Args{
+	spelled += strings.Join(pinyin.LazyPinyin(givenNames.Replace(name), pinyin.Args{
 		Fallback: func(c rune, _ pinyin.Args) []string { return []string{string(c)} },
 	}), "")
 

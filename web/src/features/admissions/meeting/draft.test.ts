@@ -1,7 +1,17 @@
 import { describe, expect, it } from "vitest";
 import type { Entry, Item } from "./api";
 import { findShortLead, listOpinionLines, listWarnings, reservedFirst } from "./application";
-import { afterSending, type Draft, emptyDraft, findGap, inputOf, isUnsent, lacksMinutes, type Typed, withAnswer } from "./draft";
+import {
+  afterSending,
+  type Draft,
+  emptyDraft,
+  findGap,
+  inputOf,
+  isUnsent,
+  lacksMinutes,
+  type Typed,
+  withAnswer,
+} from "./draft";
 
 const form = { term: "temporary", start: "2026-11-16", end: "2026-12-20", fen: 500, person_days: 3, communities: [] };
 const item = { number: "1", form, reports: "final", enters: true } as Item;

@@ -29,7 +29,7 @@ var stuckKinds = map[record.Focus][]ops.Kind{
 
 // focusCondition returns the SQL condition for a preset filter of the case list, such as late or stuck; ok is false for
 // an unknown one. The empty focus selects all cases.
-func focusCondition(f record.Focus, now time.Time) (c db.Condition, ok bool) {
+func (r *Reader) focusCondition(f record.Focus, now time.Time) (c db.Condition, ok bool) {
 	open := db.Where("cases.open = TRUE")
 	switch f {
 	case "":
@@ -37,8 +37,10 @@ func focusCondition(f record.Focus, now time.Time) (c db.Condition, ok bool) {
 	case record.FocusEnded:
 		return db.Where("cases.open = FALSE AND cases.changed_at >= ?",
 			db.Micros(calendar.Date{Year: calendar.DateOf(now).Year, Month: 1, Day: 1}.Start())), true
-	case record.FocusLate: // by the date too: a case whose workflow is stuck gets no card
-		return open.And(db.Where("(cases.next_due <= ? OR cases.card = 'red')", db.Micros(now))), true
+	case record.FocusAwaited:
+		return open, true
+	case record.FocusLate:
+		return open.And(hasWork(r.lateWork(now), nil, record.CaseFilter{})), true
 	case record.FocusSoon:
 		from, to := soonBounds(now)
 		return open.And(db.Where(
@@ -63,6 +65,39 @@ func focusCondition(f record.Focus, now time.Time) (c db.Condition, ok bool) {
 // soonBounds returns the period in which a deadline counts as due soon, in microseconds; from is exclusive.
 func soonBounds(now time.Time) (from, to int64) {
 	return db.Micros(now), db.Micros(calendar.DateOf(now).AddDays(record.SoonDays).End())
+}
+
+// boundsOf returns the first moment of a period and the first one after it, in microseconds.
+func boundsOf(d record.Days) (from, to int64) {
+	to = db.Never - 1
+	if !d.From.IsZero() {
+		from = db.Micros(d.From.Start())
+	}
+	if !d.To.IsZero() {
+		to = db.Micros(d.To.End())
+	}
+	return from, to
+}
+
+// within is the condition that the moment in a column lies in a period.
+func within(column string, d record.Days) db.Condition {
+	from, to := boundsOf(d)
+	return db.Where(column+" >= ? AND "+column+" < ?", from, to)
+}
+
+// periodConditions returns the conditions for the periods of f. The last change of a closed case is its end.
+func (r *Reader) periodConditions(f record.CaseFilter) (list []db.Condition) {
+	if !f.Started.IsZero() {
+		list = append(list, within("cases.started_at", f.Started))
+	}
+	if !f.Closed.IsZero() {
+		list = append(list, db.Where("cases.open = FALSE").And(within("cases.changed_at", f.Closed)))
+	}
+	if !f.Due.IsZero() {
+		isDue := hasWork(r.comingWork(boundsOf(f.Due)), nil, record.CaseFilter{})
+		list = append(list, db.Where("cases.open = TRUE").And(isDue))
+	}
+	return list
 }
 
 const suspendedCase = `cases.body LIKE ` + jsonlike.CaseSuspended

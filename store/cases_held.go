@@ -48,8 +48,11 @@ func isOwnWork(s record.Scope, unit, number, area string) db.Condition {
 // isHeldBy is isOwnWork, narrowed to the units that by selects.
 func isHeldBy(s record.Scope, by record.HeldBy, unit, number, area string) db.Condition {
 	c := isOwnWork(s, unit, number, area)
-	if by == record.HeldByDepartments {
+	switch by {
+	case record.HeldByDepartments:
 		return c.And(inNoStreet(unit))
+	case record.HeldByItself:
+		return c.And(db.Where(unit+" = ?", area))
 	}
 	return c
 }
@@ -76,9 +79,12 @@ func (r *Reader) heldWork(now time.Time, focuses ...record.Focus) db.Condition {
 		case record.FocusLate:
 			parts = append(parts, r.lateWork(now))
 		case record.FocusSoon:
-			parts = append(parts, r.comingWork(now))
+			parts = append(parts, r.comingWork(soonBounds(now)))
+		case record.FocusAwaited:
+			parts = append(parts, awaitedWork(focus, casesTable))
 		case record.FocusSuspended:
-			parts = append(parts, r.suspendedWork())
+			suspended := casesTable + r.indexedBy("cases_suspended")
+			parts = append(parts, awaitedWork(focus, suspended).And(suspendedCondition()))
 		case record.FocusStuck:
 			parts = append(parts, r.heldWork(now, record.StuckCauses()...))
 		default:
@@ -102,28 +108,14 @@ func focusOfCause(cause string) record.Focus {
 	return record.Focus(cause)
 }
 
-// tasksAsWork begins a query for rows of heldWork from the tasks of cases that are not suspended.
-func (r *Reader) tasksAsWork(cause record.Focus) db.Condition {
-	return db.Where("SELECT '" + string(cause) + "' AS cause, case_number, holder_unit AS unit, due FROM tasks WHERE " +
-		r.isRunning("case_number"))
-}
-
-// lateWork returns the tasks of the deadline board's column overdue. Each half of it uses an index of its own.
-func (r *Reader) lateWork(now time.Time) db.Condition {
-	tasks := r.tasksAsWork(record.FocusLate)
+// comingWork returns the tasks and waits that end after the moment from and by the moment to, except idle waits. A wait
+// belongs to the unit that filed its case.
+func (r *Reader) comingWork(from, to int64) db.Condition {
+	const cause = "'" + string(record.FocusSoon) + "' AS cause"
 	return db.UnionAll(
-		tasks.And(db.Where("open AND NOT paused AND due <= ?", db.Micros(now))),
-		tasks.And(db.Where("open = TRUE AND card = 'red' AND due = ? AND paused", db.Never)),
-	)
-}
-
-// comingWork returns the tasks and waits that end within soonBounds, except idle waits. A wait belongs to the unit that
-// filed its case.
-func (r *Reader) comingWork(now time.Time) db.Condition {
-	from, to := soonBounds(now)
-	return db.UnionAll(
-		r.tasksAsWork(record.FocusSoon).And(db.Where("open AND due > ? AND due <= ?", from, to)),
-		db.Where("SELECT '"+string(record.FocusSoon)+"', case_number, filed.unit, until"+waitsOfCases+
+		db.Where("SELECT "+cause+", case_number, holder_unit AS unit, due FROM tasks WHERE "+
+			r.isRunning("case_number")+" AND open AND due > ? AND due <= ?", from, to),
+		db.Where("SELECT "+cause+", case_number, filed.unit, until"+waitsOfCases+
 			r.isRunning("case_number")+" AND waits.open = TRUE AND until > ? AND until <= ?", from, to).
 			And(r.isNotIdle()),
 	)
@@ -150,14 +142,13 @@ func (r *Reader) isNotIdle() db.Condition {
 
 const waitsOfCases = " FROM waits JOIN cases AS filed ON filed.number = waits.case_number WHERE "
 
-// suspendedWork returns the suspended cases, once for each open task. A case without one belongs to the unit that
+// awaitedWork returns the open cases of a table, once for each open task. A case without one belongs to the unit that
 // filed it.
-func (r *Reader) suspendedWork() db.Condition {
-	return db.Where("SELECT '" + string(record.FocusSuspended) + `' AS cause, cases.number AS case_number,
-		coalesce(waiting.holder_unit, cases.unit) AS unit, cases.next_due AS due FROM cases` +
-		r.indexedBy("cases_suspended") + `
+func awaitedWork(cause record.Focus, table string) db.Condition {
+	return db.Where("SELECT '" + string(cause) + `' AS cause, cases.number AS case_number,
+		coalesce(waiting.holder_unit, cases.unit) AS unit, cases.next_due AS due FROM ` + table + `
 		LEFT JOIN tasks AS waiting ON waiting.case_number = cases.number AND waiting.open = TRUE
-		WHERE cases.open = TRUE AND ` + suspendedCase)
+		WHERE cases.open = TRUE`)
 }
 
 // workInIncidents returns the cases of the live incidents of some kinds. An incident about a task belongs to the task's
@@ -175,22 +166,58 @@ func workInIncidents(kinds []ops.Kind) db.Condition {
 		WHERE incidents.live AND incidents.kind IN ?`, []ops.Kind{ops.Unmanned, ops.Silent}, kinds)
 }
 
-// chosenByFocus selects the cases of f.Area, f.Focus and f.HeldBy. ok is false for an unknown focus.
+// judgedWork returns the work by which f selects cases, with the columns case_number and unit. ok is false if there
+// is none. For f.OnTime, it is the work that was not on time.
+func (r *Reader) judgedWork(f record.CaseFilter) (work db.Condition, ok bool) {
+	switch {
+	case !f.LateOn.IsZero():
+		return r.lateWorkOn(f.LateOn, f.Now), true
+	case f.OnTime != nil:
+		return untimelyWork(f.Closed), true
+	case f.Focus.IsHeld():
+		return r.heldWork(f.Now, f.Focus), true
+	}
+	return work, false
+}
+
+// hasWork selects the cases that have a row in work, of the units of f.HeldBy if that is set.
+func hasWork(work db.Condition, s record.Scope, f record.CaseFilter) db.Condition {
+	rows := db.Where("SELECT case_number FROM ("+work.SQL()+") AS work", work.Args()...)
+	if f.HeldBy != "" {
+		held := isHeldBy(s, f.HeldBy, "work.unit", "work.case_number", f.Area)
+		rows = db.JoinSQL(" WHERE ", []db.Condition{rows, held})
+	}
+	return db.Where("cases.number IN ("+rows.SQL()+")", rows.Args()...)
+}
+
+// chosenByFocus selects the cases of f.Area, f.Focus, f.LateOn, f.OnTime and f.HeldBy. ok is false for an
+// unknown focus.
 func (r *Reader) chosenByFocus(s record.Scope, f record.CaseFilter) (c db.Condition, ok bool) {
-	focus, ok := focusCondition(f.Focus, f.Now)
+	c, ok = r.focusCondition(f.Focus, f.Now)
 	if ok && f.HeldBy != "" && f.Focus.IsHeld() {
-		work := r.heldWork(f.Now, f.Focus)
-		held := db.Where("SELECT case_number FROM ("+work.SQL()+") AS work", work.Args()...)
-		held = db.JoinSQL(" WHERE ", []db.Condition{
-			held,
-			isHeldBy(s, f.HeldBy, "work.unit", "work.case_number", f.Area),
-		})
-		return db.Where("cases.open = TRUE AND cases.number IN ("+held.SQL()+")", held.Args()...), true
+		c = db.Where("cases.open = TRUE").And(hasWork(r.heldWork(f.Now, f.Focus), s, f))
+	}
+	if !f.LateOn.IsZero() {
+		c = c.And(hasWork(r.lateWorkOn(f.LateOn, f.Now), s, f))
+	}
+	if f.OnTime != nil {
+		untimely := hasWork(untimelyWork(f.Closed), s, f)
+		c = c.And(db.Where("cases.open = FALSE"))
+		if *f.OnTime {
+			untimely = db.Where("NOT "+untimely.SQL(), untimely.Args()...)
+		}
+		c = c.And(untimely)
+	}
+	if f.IsJudgedByHolder() {
+		return c, ok
 	}
 
-	c = concerningUnit(f.Area).And(focus)
-	if f.HeldBy == record.HeldByDepartments {
+	c = concerningUnit(f.Area).And(c)
+	switch f.HeldBy {
+	case record.HeldByDepartments:
 		c = c.And(concerningDepartments())
+	case record.HeldByItself:
+		c = c.And(db.Exists(db.Where("case_holders WHERE case_number = cases.number AND unit = ?", f.Area)))
 	}
 	return c, ok
 }

@@ -89,6 +89,17 @@ func (r *Reader) Cases(ctx context.Context, s record.Scope, f record.CaseFilter)
 	return page, err
 }
 
+// casesMatching returns a query of all the cases that the scope sees and the filter chooses, which may be used
+// several times.
+func (r *Reader) casesMatching(tx *gorm.DB, s record.Scope, f record.CaseFilter) (*gorm.DB, error) {
+	chosen, ok := r.chosenByFocus(s, f)
+	if !ok {
+		return nil, db.Invalid(CodeFilter, "筛选条件 %.40q 无效", f.Focus)
+	}
+	c := visibility.To(s, casesTable, "number").And(chosen)
+	return r.filterCases(db.Fresh(tx).Table(casesTable).Where(c.SQL(), c.Args()...), s, f).Session(&gorm.Session{}), nil
+}
+
 // findFirstCases returns the first n cases that the query matching accepts, in the order of keys, a sorted query
 // for all case numbers. candidates returns queries for supersets of the matches, in the column case_number. A scan
 // in order is fast if many cases match, and sorting a superset is fast if it is small, but the databases cannot
@@ -182,7 +193,7 @@ func (r *Reader) candidateSets(tx *gorm.DB, s record.Scope, f record.CaseFilter)
 	if set, limited := visibility.CaseSet(s); limited {
 		sets = append(sets, set)
 	}
-	if f.Area != "" && (f.HeldBy == "" || !f.Focus.IsHeld()) { // a unit can owe a duty in a case that it never held
+	if f.Area != "" && !f.IsJudgedByHolder() { // a unit can owe a duty in a case that it never held
 		area := inAreaOf(f.Area)
 		sets = append(sets, db.Where("SELECT case_number FROM case_areas WHERE "+area.SQL(), area.Args()...))
 	}
@@ -193,11 +204,17 @@ func (r *Reader) candidateSets(tx *gorm.DB, s record.Scope, f record.CaseFilter)
 		}
 		closed := db.Where("open = FALSE")
 		if f.Focus == record.FocusEnded {
-			closed, _ = focusCondition(f.Focus, f.Now)
+			closed, _ = r.focusCondition(f.Focus, f.Now)
 		}
 		sets = append(sets, r.casesOfKinds(kinds, closed))
 	}
 
+	for _, period := range r.periodConditions(f) {
+		add(period)
+	}
+	if !f.LateOn.IsZero() {
+		sets = append(sets, r.lateWorkOn(f.LateOn, f.Now))
+	}
 	if f.State != "" {
 		add(db.Where("state = ?", string(f.State)))
 	}
@@ -239,7 +256,7 @@ func (r *Reader) closedCasesTable() string {
 	return casesTable + r.indexedBy("cases_closed_kind")
 }
 
-// filterCases adds the conditions of f to a query of cases, except Area, Focus and HeldBy. It checks no
+// filterCases adds the conditions of f to a query of cases, except those of chosenByFocus. It checks no
 // visibility: s only serves f.Mine.
 func (r *Reader) filterCases(q *gorm.DB, s record.Scope, f record.CaseFilter) *gorm.DB {
 	if f.Kind != "" {
@@ -262,6 +279,9 @@ func (r *Reader) filterCases(q *gorm.DB, s record.Scope, f record.CaseFilter) *g
 		q = q.Where("state = ?", string(f.State))
 	}
 
+	for _, period := range r.periodConditions(f) {
+		q = q.Where(period.SQL(), period.Args()...)
+	}
 	if f.Open != nil {
 		q = q.Where("open = ?", *f.Open)
 	}

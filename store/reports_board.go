@@ -3,7 +3,6 @@ package store
 import (
 	"context"
 	"fmt"
-	"time"
 
 	"gorm.io/gorm"
 
@@ -137,11 +136,6 @@ func (r *Reader) inBoardColumn(f record.DueFilter) (db.Condition, error) {
 		return db.Either([]db.Condition{c, db.Where("NOT (" + running + ")")}), err
 	}
 	return c.And(db.Where(running)), err
-}
-
-// isOverdueTask is the condition that an open task is past its deadline, or was paused after it.
-func isOverdueTask(now time.Time) db.Condition {
-	return db.Where("(NOT paused AND due <= ? OR paused AND card = 'red' AND due = ?)", db.Micros(now), db.Never)
 }
 
 // inColumnByDeadline selects the tasks that their deadlines put into a column of the board.

@@ -228,7 +228,7 @@ func (r *Reader) countEnded(tx *gorm.DB, c db.Condition, f record.OverviewFilter
 		return nil
 	}
 
-	ended, _ := focusCondition(record.FocusEnded, f.Now)
+	ended, _ := r.focusCondition(record.FocusEnded, f.Now)
 	c = db.Where("kind IN ?", f.Ended).And(ended).And(c)
 	var rows []struct {
 		Kind procedure.Kind

@@ -262,8 +262,8 @@ func testOverviewOfTwoStreets(t *testing.T, b storetest.Bundle) {
 	require.Equal(t, []int{1, 1, 0, 0}, total(below("/T/XW/XW-GV/"), ""), "a department sees a part")
 	require.Equal(t, []int{5, 0, 0, 0}, total(below("/T/XW/XW-CZ/"), ""), "the filer holds no task")
 
-	require.ElementsMatch(t, []string{"late-in-b", "late-at-bureau", "suspended"},
-		listed(t, b, streetA, record.CaseFilter{Focus: record.FocusLate, Now: now}), "the whole case, as released")
+	require.ElementsMatch(t, []string{"late-in-b", "late-at-bureau"},
+		listed(t, b, streetA, record.CaseFilter{Focus: record.FocusLate, Now: now}), "late in any unit")
 
 	shares, err := b.OwnShares(ctx, streetA, record.CaseFilter{Now: now}, []string{"late-in-b"})
 	require.NoError(t, err)

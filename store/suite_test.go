@@ -64,6 +64,8 @@ func runSuite(t *testing.T, url func(testing.TB) string) {
 		"Page/RandomCounts":           testRandomCounts,
 		"Search/Index":                testFullTextIndex,
 		"Notify/Obsolete":             testObsoleteMessages,
+		"Page/LateCases":              testLateCases,
+		"Page/LateWork":               testLateWork,
 		"Page/Overview":               testOverview,
 		"Page/OverviewOfDefinedWaits": testOverviewOfDefinedWaits,
 		"Page/OverviewOfTwoStreets":   testOverviewOfTwoStreets,

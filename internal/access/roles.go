@@ -8,7 +8,7 @@ import (
 
 // SeesIndicators reports whether a role has the indicators page: roles that oversee communities or lead one.
 func SeesIndicators(role procedure.Role) bool {
-	return slices.Contains(DistrictRoles, role) || slices.Contains([]procedure.Role{
+	return slices.Contains(DistrictRoles, role) || isTopPost(role) || slices.Contains([]procedure.Role{
 		procedure.StreetOffice, procedure.StreetParty, procedure.StreetHead, procedure.CommunityDirector,
 		procedure.PartySecretary, procedure.UnitReader,
 	}, role)
@@ -43,7 +43,7 @@ var AlterationReviewers = []procedure.Role{procedure.Auditor, procedure.Supervis
 // Reviewers are the roles that approve the publication of a definition. The reviewer must not be its author.
 var Reviewers = []procedure.Role{procedure.Admin, procedure.Operator}
 
-// Heads are the roles responsible for a unit and its subtree. They have the performance report page.
+// Heads are the roles responsible for a unit and its subtree.
 var Heads = []procedure.Role{
 	procedure.DepartmentHead, procedure.StreetOffice, procedure.StreetHead, procedure.GovernmentOffice,
 	procedure.JointMeeting, procedure.UnitReader,

@@ -125,13 +125,14 @@ func addGrants(s record.Scope, grants ...record.Grant) record.Scope {
 }
 
 // WidenGrant returns g with access added to the post's tasks and to the cases of its unit's subtree (for DistrictRoles,
-// of the district). A role that reads only its own cases gets no subtree. The post's tasks include those of its office.
+// of the district). A role that reads only its own cases gets no subtree, unless it leads the unit. The post's tasks
+// include those of its office.
 func WidenGrant(g record.Grant, post record.Post, units map[string]record.Unit) record.Grant {
 	g.Holders = append(g.Holders, holderOfPost(post))
 	if office, isMember := post.OfficeRole(units[post.Unit].Level); isMember {
 		g.Holders = append(g.Holders, holderOfPost(post).InRole(office))
 	}
-	if post.Role.ReadsOwnCasesOnly() {
+	if post.Role.ReadsOwnCasesOnly() && !isTopPost(post.Role) {
 		return g
 	}
 

@@ -102,6 +102,18 @@ func TestWhoseCasesAPostSees(t *testing.T) {
 			want:  false,
 		},
 		{
+			name:  "a street's top post sees its communities",
+			post:  post("river", "own.street.主要领导"),
+			filer: "willow",
+			want:  true,
+		},
+		{
+			name:  "another post of the district's own does not",
+			post:  post("river", "own.street.分管领导"),
+			filer: "willow",
+			want:  false,
+		},
+		{
 			name:  "a purchase agent does not see the street that he serves",
 			post:  post("river", procedure.PurchaseAgent),
 			filer: "river",

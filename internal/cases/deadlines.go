@@ -138,6 +138,7 @@ type CaseRow struct {
 	StuckCauses []record.Focus `json:"-"` // the codes behind Stuck
 
 	Own           *OwnStep `json:"own,omitempty" doc:"the most pressing task of the units that the session oversees; in lists with held_by, and else for an overdue case unless late_elsewhere"`
+	Late          bool     `json:"late,omitempty" doc:"whether the case is late: it is not suspended, and has a task past its deadline"`
 	LateElsewhere bool     `json:"late_elsewhere,omitempty" doc:"whether the case is overdue only at units that the session does not oversee, or that held_by and area leave out"`
 
 	PaymentWarnings []string `json:"payment_warnings,omitempty" doc:"the warnings despite which it has paid; only in a list with altered=warned_payment"`

@@ -40,8 +40,8 @@ func (r CaseRow) WithOwnStep() CaseRow {
 	return r
 }
 
-// AddOwnSteps sets Own and LateElsewhere of the rows of a list that f has selected. Without f.HeldBy it looks only at
-// the cases that are overdue.
+// AddOwnSteps sets Own, Late and LateElsewhere of the rows of a list that f has selected. Without f.HeldBy it looks
+// only at the cases that are overdue.
 func (s *Service) AddOwnSteps(ctx context.Context, rows []CaseRow, f record.CaseFilter) error {
 	var numbers []string
 	for _, row := range rows {
@@ -68,7 +68,9 @@ func (s *Service) AddOwnSteps(ctx context.Context, rows []CaseRow, f record.Case
 			continue
 		}
 
-		// A task that has arrived overdue makes its case late, although no holder is late yet.
+		rows[i].Late = (share.IsLate || share.IsLateElsewhere) && row.Suspended == nil
+
+		// A task that has arrived overdue gives its case a red card, although no holder is late yet.
 		isOthersDelay := !share.IsLate && (share.IsLateElsewhere || share.Next == nil)
 		rows[i].LateElsewhere = isOthersDelay && row.IsOverdue(f.Now) && row.Suspended == nil
 		if t := share.Next; t != nil && (f.HeldBy != "" || !isOthersDelay) {

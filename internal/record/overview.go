@@ -11,10 +11,12 @@ type Focus string
 
 // The values of Focus. All but FocusEnded select open cases.
 const (
-	FocusLate  Focus = "late"  // a deadline has passed
+	FocusLate  Focus = "late"  // see LateWork
 	FocusSoon  Focus = "soon"  // a task falls due, or a wait ends, within SoonDays
 	FocusEnded Focus = "ended" // ended in the current year
 	FocusStuck Focus = "stuck" // any of StuckCauses
+
+	FocusAwaited Focus = "awaited" // an open task; a case without one is with the unit that filed it
 
 	FocusUnmanned    Focus = "unmanned"
 	FocusFault       Focus = "fault" // a technical failure
@@ -29,13 +31,14 @@ const (
 // IsHeld reports whether a unit answers for the cases that f selects, which is so for all that are late, due or stuck.
 func (f Focus) IsHeld() bool { return f != "" && f != FocusEnded }
 
-// HeldBy narrows a Focus to the work of some units. Without it, a Focus judges the whole case.
+// HeldBy narrows a Focus, LateOn and OnTime to the work of some units. Without it, they judge the whole case.
 type HeldBy string
 
 // The values of HeldBy.
 const (
 	HeldByOwn         HeldBy = "own"         // the units whose tasks are on the reader's deadline board
 	HeldByDepartments HeldBy = "departments" // those of them that belong to no street
+	HeldByItself      HeldBy = "itself"      // the filter's Area, without the units below it
 )
 
 // OwnShare says how the open tasks of a case are divided between the reader's units and all others.
@@ -59,7 +62,8 @@ var focusTitles = map[Focus]string{
 	FocusLate:        "已超期",
 	FocusSoon:        "7 天内到期",
 	FocusEnded:       "今年已结束",
-	FocusStuck:       "办理受阻",
+	FocusStuck:       "有卡点",
+	FocusAwaited:     "正在办理",
 	FocusUnmanned:    "无人可办",
 	FocusFault:       "系统故障",
 	FocusChildFailed: "子办件未办成",

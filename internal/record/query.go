@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/slicex"
 )
@@ -91,6 +92,16 @@ type CaseFilter struct {
 	Sort    string    // due (default), started, changed
 	After   string    // cursor
 	Limit   int       // 1..200; 0 means 50
+
+	Started, Closed Days
+	Due             Days          // an open task falls due, or a wait ends
+	LateOn          calendar.Date // was late at the end of this day
+	OnTime          *bool         // has ended, without or with a delay
+}
+
+// IsJudgedByHolder reports whether f selects cases by the work of some units only: see HeldBy.
+func (f CaseFilter) IsJudgedByHolder() bool {
+	return f.HeldBy != "" && (f.Focus.IsHeld() || !f.LateOn.IsZero() || (f.OnTime != nil && !*f.OnTime))
 }
 
 // TaskBox is a tab of the workbench (工作台).

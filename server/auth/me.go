@@ -110,7 +110,7 @@ func (s *Service) addClerkEntries(ctx context.Context, menu []string) ([]string,
 
 func (s *Service) menuOfRole(role procedure.Role, district string, unused []string) []string {
 	menu := []string{"desk"}
-	if slices.Contains(access.Leaders(), role) {
+	if access.IsLeader(role) {
 		menu = append(menu, "overview")
 	}
 
@@ -154,7 +154,7 @@ func (s *Service) menuOfRole(role procedure.Role, district string, unused []stri
 // usesBurdenLedger reports whether a role leads or oversees units, assesses admissions, or answers for a community.
 func usesBurdenLedger(role procedure.Role) bool {
 	others := []procedure.Role{procedure.AdmissionMember, procedure.CommunityDirector, procedure.PartySecretary}
-	return slices.Contains(access.Leaders(), role) || slices.Contains(others, role)
+	return access.IsLeader(role) || slices.Contains(others, role)
 }
 
 // switchPost makes another of the user's posts the active post of the session.

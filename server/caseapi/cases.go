@@ -5,6 +5,7 @@ import (
 	"context"
 	"slices"
 
+	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/record"
@@ -34,6 +35,12 @@ func (s *Service) caseFilter(ctx context.Context, in CaseQuery) (record.CaseFilt
 	if in.Open != "" {
 		f.Open = new(in.Open == "true")
 	}
+	if in.OnTime != "" {
+		f.OnTime = new(in.OnTime == "true")
+	}
+	if err := in.parseDays(&f); err != nil {
+		return f, err
+	}
 	f.Altered.How = record.Alteration(in.Altered)
 
 	err := cmp.Or(f.Altered.From.UnmarshalText([]byte(in.AlteredFrom)),
@@ -52,6 +59,25 @@ func (s *Service) caseFilter(ctx context.Context, in CaseQuery) (record.CaseFilt
 	f.Open = new(true)
 	f.Numbers, err = s.Cases.ListOnStep(ctx, p, in.Step, in.Overdue)
 	return f, err
+}
+
+// parseDays sets the periods of f, and its LateOn.
+func (in CaseQuery) parseDays(f *record.CaseFilter) error {
+	days := map[*calendar.Date]string{
+		&f.Started.From: in.StartedFrom,
+		&f.Started.To:   in.StartedTo,
+		&f.Closed.From:  in.ClosedFrom,
+		&f.Closed.To:    in.ClosedTo,
+		&f.Due.From:     in.DueFrom,
+		&f.Due.To:       in.DueTo,
+		&f.LateOn:       in.LateOn,
+	}
+	for day, text := range days {
+		if day.UnmarshalText([]byte(text)) != nil {
+			return procedure.Invalidf("cases.period", "筛选的日期无效，格式如 2026-01-31。")
+		}
+	}
+	return nil
 }
 
 func (s *Service) listCases(ctx context.Context, in *casesInput) (*rest.Reply[record.Page[cases.CaseRow]], error) {

@@ -183,6 +183,7 @@ func describeNextHolder(c record.Case) string {
 var heldByTitles = map[record.HeldBy]string{
 	record.HeldByOwn:         "本岗位统计范围内的单位",
 	record.HeldByDepartments: "区级部门",
+	record.HeldByItself:      "本级，不含下级",
 }
 
 var cardTitles = map[string]string{"yellow": "黄牌", "red": "红牌"}
@@ -228,6 +229,16 @@ func describeFilter(f record.CaseFilter, kind procedure.Procedure, units map[str
 	add("涉及单位（含下级）", cmp.Or(units[f.Area].Name, f.Area))
 	add("只看", f.Focus.ExportTitle())
 	add("承办单位", heldByTitles[f.HeldBy])
+	add("发起不早于", f.Started.From.String())
+	add("发起不晚于", f.Started.To.String())
+	add("办结不早于", f.Closed.From.String())
+	add("办结不晚于", f.Closed.To.String())
+	add("到期不早于", f.Due.From.String())
+	add("到期不晚于", f.Due.To.String())
+	add("超期日期", f.LateOn.String())
+	if f.OnTime != nil {
+		add("按期办结", map[bool]string{true: "是", false: "否"}[*f.OnTime])
+	}
 	add("事后改动", f.Altered.How.ExportTitle())
 	add("改动不早于", f.Altered.From.String())
 	add("改动不晚于", f.Altered.To.String())

@@ -67,11 +67,20 @@ type CaseQuery struct {
 	Card    string              `query:"card" enum:"yellow,red" doc:"the card that the cases have: yellow near a deadline, red after it"`
 	Unit    string              `query:"unit" maxLength:"32" doc:"the code of a unit, which selects it and the units below it"`
 	Area    string              `query:"area" maxLength:"32" doc:"the code of a unit; it selects the cases filed or ever held by this unit, or by one below it"`
-	Focus   string              `query:"focus" enum:"late,soon,ended,stuck,unmanned,fault,child_failed,clock,lost,silent,circling,suspended" doc:"what the cases have in common, whichever unit holds the task; with held_by, the cases behind a number of the overview"`
-	HeldBy  string              `query:"held_by" enum:"own,departments" doc:"the units whose work the focus judges: those that the session oversees, within area if one is named (own), or those of them that belong to no street (departments). Without a focus, departments selects the cases that a unit outside the streets has filed or ever held"`
+	Focus   string              `query:"focus" enum:"late,soon,awaited,ended,stuck,unmanned,fault,child_failed,clock,lost,silent,circling,suspended" doc:"what the cases have in common, whichever unit holds the task; with held_by, the cases behind a figure of the leader's page. late: not suspended, and with a task past its deadline"`
+	HeldBy  string              `query:"held_by" enum:"own,departments,itself" doc:"the units whose work focus, late_on and on_time judge: those that the session oversees, within area if one is named (own), those of them that belong to no street (departments), or area without the units below it (itself). Otherwise the last two select the cases that these units have filed or ever held"`
 	Mine    bool                `query:"mine" doc:"whether to list only the cases that you have started"`
 	Text    string              `query:"text" maxLength:"100" doc:"the words to find, in any order, each in the number, title, unit, applicant or the form's unrestricted fields"`
 	Sort    string              `query:"sort" enum:"due,started,changed" default:"due" doc:"the order: by the next deadline, by the start, or by the last change"`
+
+	StartedFrom string `query:"started_from" maxLength:"10" doc:"the first day on which the cases may have been filed"`
+	StartedTo   string `query:"started_to" maxLength:"10" doc:"the last day on which the cases may have been filed"`
+	ClosedFrom  string `query:"closed_from" maxLength:"10" doc:"the first day on which the cases may have ended"`
+	ClosedTo    string `query:"closed_to" maxLength:"10" doc:"the last day on which the cases may have ended"`
+	DueFrom     string `query:"due_from" maxLength:"10" doc:"the first day on which an open task may fall due, or a display or vote may end"`
+	DueTo       string `query:"due_to" maxLength:"10" doc:"the last day on which an open task may fall due, or a display or vote may end"`
+	LateOn      string `query:"late_on" maxLength:"10" doc:"the day at whose end the cases were late"`
+	OnTime      string `query:"on_time" enum:"true,false" doc:"whether to list only the cases that have ended without a delay (true) or only the other ended ones (false)"`
 
 	Altered     string `query:"altered" enum:"corrected,earlier_day,deadline_moved,warned_payment,own_deadline,backfilled,irregular" doc:"the kind of irregularity, which selects cases with a recorded breach of a rule (irregular), with an answer that only its earlier day makes timely (backfilled), with a warned payment, with a deadline that its own holder has moved, with a correction, with an answer that names an earlier day, or with a deadline that was moved or lifted after it had passed"`
 	AlteredFrom string `query:"altered_from" maxLength:"10" doc:"the first day on which the irregularity may have been recorded; with altered"`

@@ -23,6 +23,8 @@ const (
 	CaseSuspended = `'%"suspended":{%'`
 	// CaseHeld stands for procedure.PendingCorrection.Holds in record.Case.Correction. The index is cases_held.
 	CaseHeld = `'%"holds":true%'`
+	// CaseWasLate stands for record.Case.WasLate.
+	CaseWasLate = `'%"was_late":true%'`
 	// CaseLatenessDerived stands for caseLateness.IsDerived in package store. The index is cases_without_lateness.
 	CaseLatenessDerived = `'%"lateness_derived":true%'`
 )

@@ -59,6 +59,11 @@ var examples = map[string]example{
 		match:   record.Case{Suspended: &procedure.Suspension{}},
 		other:   record.Case{Title: `"suspended":{`},
 	},
+	"CaseWasLate": {
+		literal: jsonlike.CaseWasLate,
+		match:   record.Case{WasLate: true},
+		other:   record.Case{},
+	},
 	"CaseHeld": {
 		literal: jsonlike.CaseHeld,
 		match:   record.Case{Correction: &procedure.PendingCorrection{Holds: true}},

@@ -1,0 +1,53 @@
+package record
+
+import (
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+)
+
+// LateWork is a task that makes its case late (超期). store/cases_late.go has the definition.
+type LateWork struct {
+	Case string
+	Task string
+	Unit string    // that holds the task
+	Due  time.Time // the deadline that it has missed
+}
+
+// LateSpan is the days at whose end one task made its case late.
+type LateSpan struct {
+	Case string
+	Days Days // To is zero while the task is late
+}
+
+// Days is a period of civil days. Both ends are included, and a zero one is no limit.
+type Days struct {
+	From calendar.Date `json:"from" doc:"the first day of the period"`
+	To   calendar.Date `json:"to" doc:"the last day of the period"`
+}
+
+// IsZero reports whether d has no limit.
+func (d Days) IsZero() bool { return d.From.IsZero() && d.To.IsZero() }
+
+// Part is a row of a table of units.
+type Part struct {
+	Unit   string
+	Itself bool // without the units below it
+}
+
+// Tally counts the cases of a filter. A case counts once in the total, and once for each part that the filter selects
+// it for.
+type Tally struct {
+	Total int
+	Kinds map[procedure.Kind]int
+	Parts map[string]int // by unit code
+}
+
+// ComingCase is a case with the nearest deadline, or end of a wait, that FocusSoon selects it for.
+type ComingCase struct {
+	Case  string
+	Title string
+	Day   calendar.Date
+	Unit  string
+}

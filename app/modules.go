@@ -158,6 +158,7 @@ func (c *services) assemble(list []feature) error {
 	}
 	if c.workplace != nil {
 		signIn.Workplace, signIn.WorkplaceAccounts = c.workplace, store
+		c.cases.WorkplaceName = c.workplace.App.Vendor().Title()
 	}
 	if c.cheapHashes {
 		signIn.HashParams = auth.CheapHashParams()

@@ -206,8 +206,7 @@ func (l *itemList) requiredTasks(ctx context.Context, filed []*filedTask) ([]sta
 // addTask appends item, which stands for the task t, if it is late, and sets what follows from t's stage.
 func (l *itemList) addTask(item awaited.Item, t stagedTask) {
 	item.EndsBySilence = t.stage.Silence == procedure.Noted
-	isLegal := item.Deadline && t.stage.HasLegalDay(t.Basis)
-	item.Pressing = isLegal || t.Stage == procedure.ConfirmationStage
+	item.Pressing = item.IsPressingIn(t.stage.Stage)
 	item.Receipt = t.stage.owner.AtOnce
 	item.AgainstApplicant = t.stage.AgainstApplicant
 	l.addIfLate(item, t.Post(), t.stage.EscalateTo, t.filer)

@@ -596,8 +596,8 @@ func testOptionalTaskMessage(t *testing.T, b storetest.Bundle) {
 	m.runDays(1, 1)
 	list, _ := m.received("gui", notify.Opened)
 	require.Len(t, list, 2)
-	require.Contains(t, list[0].Text, "可按需办理")
-	require.NotContains(t, list[1].Text, "可按需办理")
+	require.Contains(t, list[0].Text, "本项为可选")
+	require.NotContains(t, list[1].Text, "本项为可选")
 }
 
 // testReturningIncident: a failure that comes and goes for an hour of the night is told at once, and then ever more

@@ -133,6 +133,8 @@ type CaseRow struct {
 	Left  *procedure.TimeLeft `json:"left,omitempty" doc:"the time left until the nearest deadline, in that deadline's unit"`
 	Stuck []string            `json:"stuck,omitempty" doc:"the reasons why an open case is stuck, in words"`
 
+	Awaited *Awaited `json:"awaited,omitempty" doc:"the people who have the task that the row shows, and how they were reminded; only for staff"`
+
 	Begins string `json:"begins,omitempty" doc:"the civil day of the beginning, if the case waits for something to begin; pages show it instead of next_day"`
 
 	StuckCauses []record.Focus `json:"-"` // the codes behind Stuck

@@ -16,6 +16,7 @@ import (
 	"gongzhi/internal/domain/money"
 	"gongzhi/internal/domain/payments"
 	"gongzhi/internal/domain/vacancy"
+	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
@@ -59,6 +60,8 @@ type Service struct {
 	Logger *slog.Logger
 	// Training marks the documents of a demonstration or a training district.
 	Training bool
+	// WorkplaceName is 企业微信 or 钉钉; empty without an app in either.
+	WorkplaceName string
 
 	// FilesEarlierSteps lets an application name an earlier version of its steps. Only tests set it, to have cases like
 	// those that earlier releases have left running.
@@ -185,6 +188,12 @@ type Lists interface {
 	Filers(ctx context.Context, numbers []string) (map[string]procedure.Actor, error)
 	// FillExpected sets Optional and Expected on the unfinished tasks of a list.
 	FillExpected(ctx context.Context, tasks []record.Task) error
+	// CasesNumbered returns some cases by number. Damaged ones are left out, as by the next two methods.
+	CasesNumbered(ctx context.Context, numbers []string) (map[string]record.Case, error)
+	// OpenTasksOf returns the open tasks of some cases, in the order of their opening within each case.
+	OpenTasksOf(ctx context.Context, numbers []string) ([]record.Task, error)
+	// TaskDeadlines returns the deadlines of some tasks' clocks.
+	TaskDeadlines(ctx context.Context, tasks []record.Task) ([]record.Deadline, error)
 	// OpenWaits returns the open waits of the cases.
 	OpenWaits(ctx context.Context, numbers []string) ([]record.Wait, error)
 	// OwnShares returns, by case number, which open tasks of the cases are held by the units that a scope oversees.
@@ -241,8 +250,13 @@ type Definitions interface {
 	Connections(ctx context.Context, district string) ([]record.Connection, error)
 }
 
-// Inbox counts a person's unread messages.
+// Inbox reads what people have been told.
 type Inbox interface {
+	// TaskNews returns, by task id, who gets the messages about open tasks at a moment, and what they have been sent.
+	// recused has, by task id, the users who must stay out of it.
+	TaskNews(
+		ctx context.Context, tasks []record.Task, recused map[string][]string, now time.Time,
+	) (map[string]notify.TaskNews, error)
 	UnreadMessages(ctx context.Context, user string) (int, error)
 }
 

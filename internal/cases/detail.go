@@ -121,13 +121,18 @@ func (b *detailBuilder) addCase(ctx context.Context) error {
 
 // addTasks adds a view of each task. An abridged case keeps only the rounds of stages that have one.
 func (b *detailBuilder) addTasks(ctx context.Context) error {
+	awaited, err := b.service.Awaited(ctx, b.loaded.Tasks)
+	if err != nil {
+		return err
+	}
+
 	alsoFor := b.loaded.otherUnitsByTask()
 	for _, task := range b.loaded.Tasks {
 		view, err := b.service.completeTaskView(ctx, b.latest, b.service.taskView(b.latest, task, b.calendar))
 		if err != nil {
 			return err
 		}
-		view.AlsoFor = alsoFor[task.ID]
+		view.AlsoFor, view.Awaited = alsoFor[task.ID], awaited[task.ID]
 		b.detail.Tasks = append(b.detail.Tasks, view)
 	}
 

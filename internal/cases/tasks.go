@@ -49,6 +49,11 @@ func (s *Service) Tasks(ctx context.Context, f record.TaskFilter) (*record.Page[
 		return nil, err
 	}
 
+	awaited, err := s.Awaited(ctx, page.Items)
+	if err != nil {
+		return nil, err
+	}
+
 	for _, t := range page.Items {
 		var row TaskRow
 		filer, hasFiler := filers[t.Case]
@@ -59,6 +64,7 @@ func (s *Service) Tasks(ctx context.Context, f record.TaskFilter) (*record.Page[
 				return nil, rest
 			}
 			isUnreadable = err != nil
+			row.Task.Awaited = awaited[t.ID]
 		}
 
 		if isUnreadable {

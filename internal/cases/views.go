@@ -38,6 +38,7 @@ type TaskView struct {
 	My          bool                `json:"my" doc:"whether the session may act on the task"`
 	For         string              `json:"for,omitempty" doc:"the person whom the session represents on the task (代理): 示例-魏街（望潮街道办事处）"`
 	Left        *procedure.TimeLeft `json:"left,omitempty" doc:"the time left until the task's deadline, in the unit of the deadline"`
+	Awaited     *Awaited            `json:"awaited,omitempty" doc:"the people who have the open task, and how they were reminded; only for staff, on the page of a case and in lists"`
 	AlsoFor     []string            `json:"also_for,omitempty" doc:"the other units for which the same person answered in this segment; on the page of a case only"`
 	Asked       *Asked              `json:"asked,omitempty" doc:"the sender and the message, if somebody has sent the task to its holder"`
 	UI          json.RawMessage     `json:"ui,omitempty" doc:"the layout of the form with which the session answers this task"`

@@ -3,6 +3,7 @@ package notify
 import (
 	"crypto/sha256"
 	"encoding/base64"
+	"slices"
 	"time"
 
 	"gongzhi/calendar"
@@ -52,20 +53,31 @@ func (m Message) servesAsWarning(cal *calendar.Calendar) bool {
 
 // Warnings remembers who has been warned of which deadline. A new holder is warned too, and so is a holder whose
 // deadline has moved.
-type Warnings map[warning]bool
+type Warnings map[warning]Message
 
 type warning struct{ task, day, user string }
 
 // Add remembers d if it is a warning, or serves as one.
 func (all Warnings) Add(d Delivery, cal *calendar.Calendar) {
 	if d.Message.IsWarning() || d.Message.servesAsWarning(cal) {
-		all[warning{task: d.Task, day: d.Message.Day, user: d.Person.User}] = true
+		all[warning{task: d.Task, day: d.Message.Day, user: d.Person.User}] = d.Message
 	}
 }
 
-// Repeats reports whether m would warn p of a deadline for the second time.
+// Repeats reports whether m would warn p of a deadline for the second time, or is the reminder of its last day and
+// comes within a minute of the warning.
 func (all Warnings) Repeats(m Message, p Person) bool {
-	return m.IsWarning() && all[warning{task: m.Task, day: m.Day, user: p.User}]
+	earlier, isWarned := all[warning{task: m.Task, day: m.Day, user: p.User}]
+	followsAtOnce := m.Kind == Due && earlier.IsWarning() && m.At.Sub(earlier.At) <= time.Minute
+	return isWarned && (m.IsWarning() || followsAtOnce)
+}
+
+// IsOvertaken reports whether m is a warning that would go out together with the reminder of its last day, as after an
+// outage. That reminder says more, and takes more channels.
+func (m Message) IsOvertaken(together []Message) bool {
+	return m.IsWarning() && slices.ContainsFunc(together, func(o Message) bool {
+		return o.Kind == Due && o.Task == m.Task && o.Day == m.Day && o.To == m.To
+	})
 }
 
 // ReportsSince returns the moment from which earlier reports count. A delay that was last reported before

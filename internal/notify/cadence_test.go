@@ -2,6 +2,7 @@ package notify
 
 import (
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -57,13 +58,27 @@ func TestAPersonIsWarnedOnceOfEachDeadline(t *testing.T) {
 		all.Add(Delivery{Task: "N.1", Person: li, Message: about(first)}, calendar.Official())
 		yellow := about(Yellow)
 		require.Equal(t, warns, all.Repeats(yellow, li), first)
-		require.False(t, all.Repeats(about(Due), li))
+		due := about(Due)
+		require.Equal(t, first == Early || first == Yellow, all.Repeats(due, li), "in the same minute")
+		due.At = due.At.Add(15 * time.Minute)
+		require.False(t, all.Repeats(due, li))
 		require.False(t, all.Repeats(yellow, Person{User: "successor"}))
 		yellow.Day = "2026-11-27"
 		require.False(t, all.Repeats(yellow, li), "the deadline has moved")
 	}
 
 	require.False(t, Message{Kind: Early}.IsWarning(), "a duty's reminder has no task")
+}
+
+func TestTheReminderOfTheLastDayOvertakesAWarning(t *testing.T) {
+	t.Parallel()
+	yellow := Message{Kind: Yellow, Task: "N.1", Day: "2026-11-20"}
+	due := Message{Kind: Due, Task: "N.1", Day: "2026-11-20"}
+	ofAnother := Message{Kind: Due, Task: "N.2", Day: "2026-11-20"}
+
+	require.True(t, yellow.IsOvertaken([]Message{yellow, due}))
+	require.False(t, due.IsOvertaken([]Message{yellow, due}))
+	require.False(t, yellow.IsOvertaken([]Message{yellow, ofAnother}))
 }
 
 func TestReportsCountForAMonth(t *testing.T) {

@@ -163,7 +163,7 @@ func (s CaseState) OwnMessage(e procedure.Event, task func(id string) (record.Ta
 		m, err = s.exceptOpener(m)
 	}
 	if m.Kind == Opened && stage.MayBeOptional() {
-		m.Remark = "本项可按需办理"
+		m.Remark = "本项为可选"
 	}
 
 	return m, err

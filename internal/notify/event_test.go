@@ -174,7 +174,7 @@ func TestARequestSaysWhetherItsDayIsLegalAndWhetherItIsOptional(t *testing.T) {
 	}{
 		"by law":     {stage: procedure.Stage{DayTag: rules.TextRead}, due: &time.Time{}, legal: true},
 		"by default": {stage: procedure.Stage{DayTag: rules.Default}, due: &time.Time{}},
-		"optional":   {stage: procedure.Stage{Optional: true}, remark: "本项可按需办理"},
+		"optional":   {stage: procedure.Stage{Optional: true}, remark: "本项为可选"},
 	} {
 		s := newStory(t, procedure.Procedure{Stages: []procedure.Stage{c.stage}})
 		s.open(c.stage, "街道", 1).Due = c.due

@@ -94,6 +94,9 @@ func (s *Service) listCases(ctx context.Context, in *casesInput) (*rest.Reply[re
 	if err == nil {
 		err = s.Cases.AddOwnSteps(ctx, rows, f)
 	}
+	if err == nil {
+		err = s.Cases.AddAwaited(ctx, rows)
+	}
 	if err == nil && f.Altered.How == record.AlteredPayment {
 		err = s.Cases.AddPaymentWarnings(ctx, rows)
 	}

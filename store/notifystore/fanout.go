@@ -158,7 +158,7 @@ func (s *Store) addMessages(ctx context.Context, tx *gorm.DB, f *fanOut, message
 		case m.Kind == notify.ToExternal:
 			return f.addForExternal(m)
 		}
-		return f.addForUsers(m)
+		return f.addForUsers(m, messages)
 	})
 
 	if failed, ok := errors.AsType[*each.Error](err); ok {
@@ -269,10 +269,10 @@ func (f *fanOut) prepare(r *Reader, tx *gorm.DB, messages []notify.Message) erro
 }
 
 // addForUsers adds, unless m is obsolete, its deliveries to all holders and deputies not in m.Except, and marks m as
-// fanned out. Nobody is warned of one deadline twice.
-func (f *fanOut) addForUsers(m notify.Message) error {
+// fanned out. Nobody is warned of one deadline twice. batch has the messages that go out with m.
+func (f *fanOut) addForUsers(m notify.Message, batch []notify.Message) error {
 	people := f.people.recipientsOf(m, nil)
-	if !m.Obsolete(f.ended) {
+	if !m.Obsolete(f.ended) && !m.IsOvertaken(batch) {
 		current := m.Without(f.ended).WithProvisional(f.calendar)
 		for _, p := range people {
 			if slices.Contains(m.Except, p.User) || f.warnings.Repeats(current, p) {

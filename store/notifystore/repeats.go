@@ -17,7 +17,7 @@ func readWarnings(tx *gorm.DB, messages []notify.Message, cal *calendar.Calendar
 	warnings := notify.Warnings{}
 	var tasks []string
 	for _, m := range messages {
-		if m.IsWarning() {
+		if m.IsWarning() || (m.Kind == notify.Due && m.Task != "") {
 			tasks = append(tasks, m.Task)
 		}
 	}

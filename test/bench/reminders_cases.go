@@ -6,8 +6,8 @@ import (
 	"sync"
 	"time"
 
-	"gongzhi/activities"
 	"gongzhi/calendar"
+	"gongzhi/internal/domain/awaited"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -168,7 +168,7 @@ func (r *ladder) note(changes []record.Change, now time.Time) {
 
 // momentOf is when a case is to be reminded: at its own second of the minute of 09:00.
 func momentOf(number string, nine time.Time) time.Time {
-	return activities.Spread([]procedure.Alarm{{At: nine, Rung: procedure.RungYellow}}, number)[0].At
+	return awaited.Spread([]procedure.Alarm{{At: nine, Rung: procedure.RungYellow}}, number)[0].At
 }
 
 // delivered notes when the messages of all reminders lay in the boxes of those who hold the posts.

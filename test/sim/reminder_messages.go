@@ -72,8 +72,9 @@ const datedDelegationsKey = "reminder.delegations"
 // some models use it.
 type messageAudit struct {
 	c        *Case
-	required map[string]bool     // by reminderMessageKey; false: the message is allowed
-	warnings map[string]warnedOf // by reminderMessageKey
+	required map[string]bool      // by reminderMessageKey; false: the message is allowed
+	warnings map[string]warnedOf  // by reminderMessageKey
+	warnedAt map[string]time.Time // the last warning, by task
 }
 
 // warnedOf is a person with the deadline of a task. He gets one message ahead of it: the early reminder, or else the
@@ -93,7 +94,12 @@ func (of warnedOf) isShortNotice(d notifyapi.DeliveryView) bool {
 }
 
 func newMessageAudit(c *Case) *messageAudit {
-	return &messageAudit{c: c, required: map[string]bool{}, warnings: map[string]warnedOf{}}
+	return &messageAudit{
+		c:        c,
+		required: map[string]bool{},
+		warnings: map[string]warnedOf{},
+		warnedAt: map[string]time.Time{},
+	}
 }
 
 func reminderMessageKey(kind notify.Kind, task string, at time.Time, user string) string {
@@ -123,6 +129,7 @@ func (m *messageAudit) expect(r sentReminder) {
 	overdue := r.kind == notify.Red || r.kind == notify.Escalated || r.kind == notify.Lapsed
 
 	must := overdue || (calendar.DateOf(r.at) == w.Today() && w.Now().Before(r.due))
+	must = must && !m.hasTwin(r)
 	if r.task != "" { // nothing is sent once a task has closed, and a task that lapses closes with its red card
 		t := m.c.reminders.task(r.task)
 		if t.lapsed && r.kind == notify.Red {
@@ -162,6 +169,22 @@ func (m *messageAudit) expect(r sentReminder) {
 			}
 		}
 	}
+}
+
+// hasTwin reports whether r is a warning that comes together with the reminder of its last day, or such a reminder
+// within a minute of a warning. Only one of the two is delivered.
+func (m *messageAudit) hasTwin(r sentReminder) bool {
+	if r.kind == notify.Due {
+		return r.at.Sub(m.warnedAt[r.task]) <= time.Minute
+	}
+	if r.kind != notify.Early && r.kind != notify.Yellow {
+		return false
+	}
+
+	m.warnedAt[r.task] = r.at
+	return slices.ContainsFunc(m.c.reminders.fresh, func(o sentReminder) bool {
+		return o.kind == notify.Due && o.task == r.task
+	})
 }
 
 func (m *messageAudit) compare() {

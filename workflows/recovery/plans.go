@@ -11,6 +11,7 @@ import (
 
 	"gongzhi/activities"
 	"gongzhi/calendar"
+	"gongzhi/internal/domain/awaited"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/workflows/caserun"
@@ -164,7 +165,7 @@ func (a *attempt) reconstructPlan(key string, r activities.PlanRequest, lane str
 	}
 
 	p.NextWorkday = activities.NextWorkdayIfDue(cal, *p.Deadline, r.Now)
-	p.Alarms = activities.Ladder(cal, *p.Deadline, r.RemindDays, p.Superior != nil, r.Case, r.Now)
+	p.Alarms = awaited.Ladder(cal, *p.Deadline, r.RemindDays, p.Superior != nil, r.Case, r.Now)
 	if a.pick(key+" alarms", 2, true) == 1 {
 		p.Alarms = a.alarmsOnRecord(p.Alarms)
 	}

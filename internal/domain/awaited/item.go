@@ -133,6 +133,14 @@ func DeadlineItem(t record.Task) Item {
 	return item
 }
 
+// ExpectedItem returns the awaited item of a task without a deadline that is expected by a day.
+func ExpectedItem(t record.Task, day calendar.Date) Item { return newTaskItem(t).withExpectedDay(day) }
+
+// IsPressingIn returns the value of Pressing for the item of a task of a stage.
+func (i Item) IsPressingIn(stage procedure.Stage) bool {
+	return (i.Deadline && stage.HasLegalDay(i.Basis)) || i.Stage == procedure.ConfirmationStage
+}
+
 // MinLapses is how many rounds in a row must end by silence before an incident is raised. It is a product default [D].
 const MinLapses = 2
 

@@ -18,6 +18,7 @@ export type Labels<Value extends string | undefined, Label = string> = Record<No
 
 export type ActionOffer = S["ActionOffer"];
 export type Attachment = S["Attachment"];
+export type Awaited = S["Awaited"];
 export type CalendarDeadline = S["CalendarDeadline"];
 export type CaseDocument = S["DocumentView"];
 export type DocumentKind = S["DocumentKind"];

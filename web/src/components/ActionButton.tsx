@@ -2,7 +2,7 @@ import { Button, type ButtonProps, Tooltip } from "antd";
 import { useId } from "react";
 import type { ActionOffer } from "../api/types";
 
-interface Props extends Pick<ButtonProps, "type" | "loading" | "aria-expanded"> {
+interface Props extends Pick<ButtonProps, "type" | "size" | "icon" | "loading" | "aria-expanded" | "aria-label"> {
   offer: Pick<ActionOffer, "label" | "next" | "danger" | "allowed" | "why_not">;
   onClick: () => void;
 }

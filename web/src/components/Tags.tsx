@@ -43,7 +43,7 @@ export function DueTag({ day, due, left, card, paused, suspended, expected, begi
     return <span className="due due-paused">{card === "red" ? "超期后暂停计时" : "已暂停计时"}</span>;
   }
   if (optional) {
-    return <span className="due due-none">按需办理</span>;
+    return <span className="due due-none">可选</span>;
   }
   if (begins) {
     return <span className="due due-none">{shortDay(begins, year)}起</span>;

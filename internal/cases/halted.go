@@ -20,7 +20,7 @@ func (s *Service) describeHalt(ctx context.Context, c record.Case) (procedure.Se
 	if err != nil || since == nil {
 		return procedure.Sentence{}, err
 	}
-	what := "系统故障，办理受阻"
+	what := "系统故障，暂无法办理"
 	rest := "，非办理人原因所致。故障已于" + calendar.DateOf(*since).Seen(s.Clock.Now()) +
 		"列入运行监控，修复后继续办理；如需紧急办理，请联系运行监控人员。"
 

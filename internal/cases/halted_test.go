@@ -44,7 +44,7 @@ func TestAFailureIsNotBlamedOnTheHolder(t *testing.T) {
 		return said.Text, err
 	}, haltedSince(new(noonOf(14))))
 
-	rule.gives("系统故障，办理受阻，非办理人原因所致。故障已于10月14日（周三）列入运行监控，修复后继续办理；如需紧急办理，请联系运行监控人员。",
+	rule.gives("系统故障，暂无法办理，非办理人原因所致。故障已于10月14日（周三）列入运行监控，修复后继续办理；如需紧急办理，请联系运行监控人员。",
 		"a failure has stopped the case")
 	rule.gives("", "none has", haltedSince(nil))
 	rule.gives("", "the case has ended", grantIsCompleted)

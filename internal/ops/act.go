@@ -54,9 +54,9 @@ func (i Incident) Act(a Act, last Entry) (Change, error) {
 		return Change{}, procedure.Errorf(procedure.Conflict, CodeStale, "%s，您的操作未生效。请刷新后重试",
 			last.describeConflict(a.At))
 	case i.State == Resolved && !slices.Contains([]string{Comment, RemedyResult}, a.What):
-		return Change{}, procedure.Errorf(procedure.Conflict, CodeOver, "该问题已解决（%s），无需处置", i.How)
+		return Change{}, procedure.Errorf(procedure.Conflict, CodeOver, "该卡点已解决（%s），无需处置", i.How)
 	case a.What == Acknowledge && i.State != Open:
-		return Change{}, procedure.Errorf(procedure.Conflict, CodeKnown, "该问题已登记知悉，无需重复登记")
+		return Change{}, procedure.Errorf(procedure.Conflict, CodeKnown, "该卡点已登记知悉，无需重复登记")
 	}
 
 	text := procedure.FullStop(a.Text)
@@ -94,13 +94,13 @@ func (e Entry) describeConflict(now time.Time) string {
 		Acknowledge:  "登记知悉",
 		Assign:       e.Text,
 		Comment:      "添加备注",
-		Ended:        "关闭该问题",
-		Reopened:     "重新打开该问题",
+		Ended:        "关闭该卡点",
+		Reopened:     "重新打开该卡点",
 		ActRemedy:    "执行处置",
 		RemedyResult: "记录处置结果",
 	}[e.What]
 	if !known {
-		what = "更新该问题"
+		what = "更新该卡点"
 	}
 	return e.formatConflict(trimFullStop(what), now)
 }

@@ -107,7 +107,7 @@ func TestAct_AfterTheSweep(t *testing.T) {
 	t.Parallel()
 	_, err := Incident{State: Open, Version: 2}.Act(Act{What: Comment, Version: 1, At: nine},
 		Entry{At: nine, What: Reopened, Text: "又超期。"})
-	require.ErrorContains(t, err, "系统已于9月7日（周一） 09:00重新打开该问题")
+	require.ErrorContains(t, err, "系统已于9月7日（周一） 09:00重新打开该卡点")
 }
 
 // Closed by a person while its cause stands, an incident stays closed until the cause has gone, or holds up

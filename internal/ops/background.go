@@ -37,7 +37,7 @@ var choreTitles = map[string]string{
 	"FileScheduled":  "定期发起办件",
 	"RemindPolls":    "发送表决提醒",
 	"Reseat":         "更新待办的办理人",
-	"SweepIncidents": "检测受阻办件",
+	"SweepIncidents": "检测卡点",
 	"SendDeliveries": "向各渠道发送消息",
 }
 

@@ -85,7 +85,7 @@ func (d Failing) Detect(ctx context.Context, _ time.Time) ([]Finding, error) {
 // describeHalted returns the phrase that n cases have stopped.
 func describeHalted(n int) string {
 	if n == 1 {
-		return "办件办理受阻"
+		return "办件无法继续办理"
 	}
-	return fmt.Sprintf("%d 件办件办理受阻", n)
+	return fmt.Sprintf("%d 件办件无法继续办理", n)
 }

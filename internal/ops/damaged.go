@@ -133,7 +133,7 @@ func (d UnreadableDetector) checkSuspect(ctx context.Context, number string, isC
 		return nil, d.Cases.GiveUpCase(ctx, number)
 	default:
 		advice = "办件已结束，其记录已丢失或损坏。无法从备份找回的，请向发起单位核实有无未结清的款项，" +
-			"写明情况后关闭本问题。关闭后，其他办件的校验不再计入本办件。"
+			"写明情况后关闭本卡点。关闭后，其他办件的校验不再计入本办件。"
 	}
 
 	cases, err := loadAffected(ctx, d.Cases, []string{number})

@@ -26,9 +26,9 @@ func TestFailingGroupsByError(t *testing.T) {
 	d := Failing{w, w}
 	found := detect(t, d, morning)
 	require.Len(t, found, 2)
-	require.Equal(t, "程序出错，26 件办件办理受阻。", found[0].Sentence.Text)
+	require.Equal(t, "程序出错，26 件办件无法继续办理。", found[0].Sentence.Text)
 	require.Equal(t, "XW-A-2026-001: index out of range [0]", found[0].Facts["error"])
-	require.Equal(t, []string{"程序出错，办件办理受阻。", "nil map"}, []string{found[1].Sentence.Text, found[1].Facts["error"]})
+	require.Equal(t, []string{"程序出错，办件无法继续办理。", "nil map"}, []string{found[1].Sentence.Text, found[1].Facts["error"]})
 
 	for n := range maxDescribed {
 		fails(fmt.Sprint("z", n), "nil map")

@@ -144,9 +144,9 @@ func TestFailing(t *testing.T) {
 	}
 	found := detect(t, d, morning)
 	require.Len(t, found, 2, "one a cause")
-	require.Equal(t, "新版程序与办件的执行历史不兼容，2 件办件办理受阻。", found[0].Sentence.Text)
+	require.Equal(t, "新版程序与办件的执行历史不兼容，2 件办件无法继续办理。", found[0].Sentence.Text)
 	require.Equal(t, []Affected{{Number: "a", Title: "标题 a"}, {Number: "b", Title: "标题 b"}}, found[0].Cases)
-	require.Equal(t, "程序出错（Odd），办件办理受阻。", found[1].Sentence.Text)
+	require.Equal(t, "程序出错（Odd），办件无法继续办理。", found[1].Sentence.Text)
 
 	w.err = errors.New("the engine does not answer")
 	_, err := d.Detect(t.Context(), morning)
@@ -181,7 +181,7 @@ func TestRepeating(t *testing.T) {
 	d := Repeating{Faults: w, Inspector: w, Titles: w, Engine: clockAt(morning), Case: same}
 	found := detect(t, d, morning)
 	require.Len(t, found, 3)
-	require.Equal(t, "「写入记录」第 9 次重试仍失败，2 件办件办理受阻：dial tcp 10.0.0.7:5432: refused。", found[0].Sentence.Text)
+	require.Equal(t, "「写入记录」第 9 次重试仍失败，2 件办件无法继续办理：dial tcp 10.0.0.7:5432: refused。", found[0].Sentence.Text)
 	require.Len(t, found[0].Cases, 2)
 	require.Equal(t, morning.Add(-time.Hour), found[0].Since)
 	require.Equal(t, []string{"e/7"}, w.cleared, "what has ended with its worker is forgotten")

@@ -57,7 +57,7 @@ var repairSpecs = map[Remedy]repairSpec{
 		next:          "提醒办理人，记入办理记录。",
 		action:        procedure.ActUrge,
 		needsApproval: false,
-		followUp:      "催办仅起提醒作用，待办完成后问题方可消除。",
+		followUp:      "催办仅起提醒作用，待办完成后卡点方可消除。",
 	},
 	Reassign: {
 		label:         procedure.Reassign,
@@ -71,7 +71,7 @@ var repairSpecs = map[Remedy]repairSpec{
 		next:          "上级将收到报告，并可查看办件。",
 		action:        procedure.ActEscalate,
 		needsApproval: false,
-		followUp:      "上报仅用于告知上级，待办完成后问题方可消除。",
+		followUp:      "上报仅用于告知上级，待办完成后卡点方可消除。",
 	},
 	Extend: {
 		label:         "延期",
@@ -99,7 +99,7 @@ var repairSpecs = map[Remedy]repairSpec{
 		next:          "选定的岗位将收到抄送和说明。",
 		action:        procedure.ActCopy,
 		needsApproval: false,
-		followUp:      "抄送仅用于提请协调，协调完成后问题方可消除。",
+		followUp:      "抄送仅用于提请协调，协调完成后卡点方可消除。",
 	},
 	Terminate: {
 		label:         "终止办件",
@@ -113,14 +113,14 @@ var repairSpecs = map[Remedy]repairSpec{
 		next:          "解除前任何人均无法办理，也不再提醒；系统默认的期限在解除后顺延，法定期限和紧急事项补办时限照常计算。",
 		action:        procedure.ActSuspend,
 		needsApproval: false,
-		followUp:      "挂起不会消除问题，请在查明原因后解除挂起。",
+		followUp:      "挂起不会消除卡点，请在查明原因后解除挂起。",
 	},
 	Continue: {
 		label:         "解除挂起",
 		next:          "办件可继续办理；" + procedure.AfterSuspension,
 		action:        procedure.ActContinue,
 		needsApproval: false,
-		followUp:      "解除挂起后仍须继续办理，问题方可消除。",
+		followUp:      "解除挂起后仍须继续办理，卡点方可消除。",
 	},
 	Republish: {
 		label:         "补公示",

@@ -84,7 +84,7 @@ func TestSweep_Failures(t *testing.T) {
 	require.Equal(t, "panic: nil map", k.runs[Overdue].Error)
 	require.Empty(t, k.runs[Silent].Error)
 	require.Len(t, k.known[Sweeping], 1)
-	require.Equal(t, "「超期未办」的检测未能完成，该类问题的状态暂无法更新。", k.known[Sweeping][0].Sentence.Text)
+	require.Equal(t, "「超期未办」的检测未能完成，该类卡点的状态暂无法更新。", k.known[Sweeping][0].Sentence.Text)
 
 	late = found
 	require.NoError(t, run())

@@ -51,7 +51,7 @@ func (l Look) Judge() Verdict {
 	case l.Other != nil && (l.After.State == Resolved || l.After.Missing != nil):
 		return Verdict{
 			Outcome: Stands,
-			Text: l.doneClause() + "该问题已不再检出，但办件仍因其他原因受阻：" +
+			Text: l.doneClause() + "该卡点已不再检出，但办件仍有其他卡点：" +
 				procedure.FullStop(l.Other.Sentence.Text),
 		}
 	case l.After.State == Resolved:
@@ -87,7 +87,7 @@ func (l Look) Judge() Verdict {
 func (l Look) judgeResolved() Verdict {
 	switch {
 	case l.After.Quiet:
-		return Verdict{Outcome: Closed, Text: l.doneClause() + "该问题已人工关闭，未再检测原因是否消除。"}
+		return Verdict{Outcome: Closed, Text: l.doneClause() + "该卡点已人工关闭，未再检测原因是否消除。"}
 	case l.Done == 0:
 		return Verdict{Outcome: Gone, Text: l.doneClause() + "原因已消除，但与本次处置无关。"}
 	case l.Before.Missing != nil:
@@ -106,7 +106,7 @@ func (l Look) judgeResolved() Verdict {
 func (l Look) judgeMissing() Verdict {
 	since := *l.After.Missing
 	until := since.Add(debounces[l.After.Kind].after)
-	text := l.doneClause() + "该问题自 " + formatTimeOfDay(since) + " 起未再检出"
+	text := l.doneClause() + "该卡点自 " + formatTimeOfDay(since) + " 起未再检出"
 	if l.Before.Missing != nil {
 		text += "（早于本次处置）"
 	}

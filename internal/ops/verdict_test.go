@@ -98,12 +98,12 @@ func TestJudge(t *testing.T) {
 		"missed already before": {
 			look: Look{Remedy: Rewind, Done: 1, Before: missed, After: missed, Swept: true},
 			want: Waiting,
-			text: "已重试 1 件；该问题自 09:00:00 起未再检出（早于本次处置）；因可能再次出现，09:01:00 后的检测（每分钟一次）仍未检出的，方视为消除。",
+			text: "已重试 1 件；该卡点自 09:00:00 起未再检出（早于本次处置）；因可能再次出现，09:01:00 后的检测（每分钟一次）仍未检出的，方视为消除。",
 		},
 		"recovered before the retry": {
 			look: Look{Remedy: Rewind, Before: missed, After: missed, Swept: true},
 			want: Waiting,
-			text: "办件已恢复，无需重试；该问题自 09:00:00 起未再检出（早于本次处置）；因可能再次出现，09:01:00 后的检测（每分钟一次）仍未检出的，方视为消除。",
+			text: "办件已恢复，无需重试；该卡点自 09:00:00 起未再检出（早于本次处置）；因可能再次出现，09:01:00 后的检测（每分钟一次）仍未检出的，方视为消除。",
 		},
 		"no retry, and still crashed": {
 			look: Look{Remedy: Rewind, Before: seen(3), After: seen(3), Swept: true},

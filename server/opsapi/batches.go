@@ -72,7 +72,7 @@ func (s *Service) validateBatch(ctx context.Context, in BatchOrder, order Remedy
 	case (in.Cases == nil) == (in.Incidents == nil):
 		return "", procedure.Invalidf("batch.choice", "请按办件或按卡点选定范围，二者只能选一。")
 	case in.Incidents != nil && !slices.Contains(batchableRepairs(in.Incidents.Kind), order.Remedy):
-		return "", procedure.Invalidf("remedy.kind", "「%s」类问题不支持该批量处置方式。", in.Incidents.Kind.Title())
+		return "", procedure.Invalidf("remedy.kind", "「%s」类卡点不支持该批量处置方式。", in.Incidents.Kind.Title())
 	case in.Cases != nil && !slices.Contains(batchableRepairs(""), order.Remedy):
 		return "", procedure.Invalidf("remedy.machine", "「%s」不支持按办件批量处置，请按卡点选定范围。",
 			order.Remedy.Label())

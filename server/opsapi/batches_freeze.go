@@ -142,7 +142,7 @@ func (s *Service) selectByIncidentFilter(ctx context.Context, in BatchIncidents,
 			return err
 		}
 		if i.Kind != in.Kind {
-			return procedure.Invalidf("batch.kind", "该问题属于「%s」，不属于「%s」。", i.Kind.Title(), in.Kind.Title())
+			return procedure.Invalidf("batch.kind", "该卡点属于「%s」，不属于「%s」。", i.Kind.Title(), in.Kind.Title())
 		}
 		return s.selectIncidentCases(ctx, i, f)
 	}
@@ -184,7 +184,7 @@ func (s *Service) selectByIncidentFilter(ctx context.Context, in BatchIncidents,
 // resolved incident.
 func (s *Service) selectIncidentCases(ctx context.Context, i ops.Incident, f *caseSelection) error {
 	if i.State == ops.Resolved {
-		return procedure.Conflictf(ops.CodeOver, "该问题已解决，无可处置的办件。")
+		return procedure.Conflictf(ops.CodeOver, "该卡点已解决，无可处置的办件。")
 	}
 
 	n := 0

@@ -214,7 +214,7 @@ func (s *Service) assignIncident(
 	}
 	if to.Disabled || !slices.ContainsFunc(posts, watches) {
 		return nil, procedure.Conflictf("incident.assignee",
-			"%s 未担任本区运行监控、系统管理、审计或督查岗位，无权查看该问题，无法指定为跟进人。", to.Title())
+			"%s 未担任本区运行监控、系统管理、审计或督查岗位，无权查看该卡点，无法指定为跟进人。", to.Title())
 	}
 
 	return s.actOnIncident(ctx, in.ID, ops.Act{

@@ -65,7 +65,7 @@ func (s *Service) repairActions(ctx context.Context, i ops.Incident, affected []
 		case !access.From(ctx).Has(access.Operators...):
 			o.WhyNot = "仅运行监控岗位可处置。"
 		case i.State == ops.Resolved:
-			o.WhyNot = "该问题已解决。"
+			o.WhyNot = "该卡点已解决。"
 		case onCase && isDamaged:
 			o.WhyNot = "本办件的" + damage.Title + "，请先处置「" + ops.Unreadable.Title() + "」。"
 		}
@@ -123,7 +123,7 @@ func errUnknownRemedy(i ops.Incident) error {
 	for _, remedy := range i.Remedies() {
 		choices = append(choices, cases.Choice{Code: string(remedy), Title: remedy.Label()})
 	}
-	return cases.WithChoices(procedure.Invalidf("remedy.kind", "「%s」类问题不支持该处置方式。", i.Kind.Title()), choices)
+	return cases.WithChoices(procedure.Invalidf("remedy.kind", "「%s」类卡点不支持该处置方式。", i.Kind.Title()), choices)
 }
 
 // repairIncident applies a repair to the cases of an incident, or stores it for a second person's approval. The action
@@ -264,7 +264,7 @@ func (s *Service) selectRepairCases(ctx context.Context, i ops.Incident, numbers
 
 	switch {
 	case len(cases) == 0:
-		return nil, procedure.Conflictf("remedy.none", "该问题下暂无可处置的办件，办件可能已恢复。")
+		return nil, procedure.Conflictf("remedy.none", "该卡点下暂无可处置的办件，办件可能已恢复。")
 	case len(cases) > maxRepairedCases:
 		return nil, procedure.Invalidf("remedy.many", "一次最多处置 %d 件，请选择部分办件。", maxRepairedCases)
 	}

@@ -51,7 +51,7 @@ func TestRemedy_OnACase(t *testing.T) {
 	}, r.Results)
 	require.False(t, r.Mended)
 	require.Equal(t, ops.Stands, r.Outcome)
-	require.Equal(t, "已处置 1 件；原因尚未消除：卡住了。催办仅起提醒作用，待办完成后问题方可消除。", r.Text)
+	require.Equal(t, "已处置 1 件；原因尚未消除：卡住了。催办仅起提醒作用，待办完成后卡点方可消除。", r.Text)
 	stored := w.Commands()[subKeyOf(t, w)]
 	require.Equal(t, procedure.ActUrge, stored.Action)
 	require.Equal(t, "operator", stored.Actor.User)
@@ -306,7 +306,7 @@ func TestRemedy_Outcomes(t *testing.T) {
 			before: nil,
 			sweep:  func(w *servertest.World, i *ops.Incident) error { i.Missing = ago(w, 0); return nil },
 			want:   ops.Waiting,
-			text:   "已处置 1 件；该问题自 10:00:00 起未再检出；因可能再次出现，10:00:30 后的检测（每分钟一次）仍未检出的，方视为消除。",
+			text:   "已处置 1 件；该卡点自 10:00:00 起未再检出；因可能再次出现，10:00:30 后的检测（每分钟一次）仍未检出的，方视为消除。",
 		},
 		"closed by somebody": {
 			before: nil,
@@ -315,7 +315,7 @@ func TestRemedy_Outcomes(t *testing.T) {
 				return nil
 			},
 			want: ops.Closed,
-			text: "已处置 1 件；该问题已人工关闭，未再检测原因是否消除。",
+			text: "已处置 1 件；该卡点已人工关闭，未再检测原因是否消除。",
 		},
 		"the detectors do not come to an end": {
 			before: nil,
@@ -343,7 +343,7 @@ func TestRemedy_Outcomes(t *testing.T) {
 				return nil
 			},
 			want: ops.Stands,
-			text: "已处置 1 件；该问题已不再检出，但办件仍因其他原因受阻：「写入记录」第 3 次重试仍失败：磁盘已满。",
+			text: "已处置 1 件；该卡点已不再检出，但办件仍有其他卡点：「写入记录」第 3 次重试仍失败：磁盘已满。",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

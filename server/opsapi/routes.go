@@ -17,7 +17,7 @@ var (
 func (s *Service) routes() []rest.Route {
 	return []rest.Route{
 		rest.Get("/incidents", "incidents", watch, "运行监控", rest.Bind(s.listIncidents)).
-			Described("每个原因列为一行，按种类的严重程度排序，同种类按时间先后排序。state 为空时返回未解决的问题，resolved 按解决时间倒序，all 返回全部。" +
+			Described("每个原因列为一行，按种类的严重程度排序，同种类按时间先后排序。state 为空时返回未解决的卡点，resolved 按解决时间倒序，all 返回全部。" +
 				"cases 仅列出本人可查看的办件，count 为总数。"),
 		rest.Get("/incidents/counts", "incidentCounts", watch, "运行监控计数", rest.Bind(s.getIncidentCounts)).
 			Described("各种类、各状态、各单位的件数（代码为空表示系统），近 14 日每天新增和解决的件数。"),
@@ -41,7 +41,7 @@ func (s *Service) routes() []rest.Route {
 			Described("跟进人须担任本区的运行监控、系统管理、审计或督查岗位。"),
 		rest.Post("/incidents/{id}/comment", "commentIncident", operate, "备注", rest.Once(s.commentIncident)),
 		rest.Post("/incidents/{id}/resolve", "resolveIncident", operate, "人工关闭", rest.Once(s.resolveIncident)).
-			Described("关闭后，仅在原因消除后再次出现或受阻办件增加时重新打开。"),
+			Described("关闭后，仅在原因消除后再次出现或涉及的办件增加时重新打开。"),
 		rest.Post("/incidents/{id}/remedies", "remedyIncident", operate, "处置", rest.Once(s.repairIncident)).
 			Described("处置后立即检测。outcome：mended 原因已消除；gone 原因已消除，但与本次处置无关；" +
 				"waiting 至 until 后仍未检出，才视为消除；stands 仍存在；closed 已人工关闭；unknown 检测未完成。" +

@@ -154,7 +154,7 @@ func TestACrashedCaseSaysSo(t *testing.T) {
 	require.Contains(t, late.Sentence.Text, storetest.StreetB.UnitName)
 	w.Stuck(ops.Code, "", s.Number)
 	shows(w, "office", "/cases/"+s.Number, &crashed)
-	require.Contains(t, crashed.Sentence.Text, "系统故障，办理受阻")
+	require.Contains(t, crashed.Sentence.Text, "系统故障，暂无法办理")
 	require.NotContains(t, crashed.Sentence.Text, storetest.StreetB.UnitName)
 }
 

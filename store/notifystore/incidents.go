@@ -115,7 +115,7 @@ func readOpenIncidents(q *gorm.DB, staff officers) ([]notify.OpenIncident, error
 			roles = append(roles, procedure.Admin)
 			open.Remedy = cmp.Or(i.Facts[ops.FactRemedy], "打开「运行监控」查看处置办法")
 		case i.Kind == ops.Retrying: // its sentence quotes an error, which may hold anything
-			open.Text = fmt.Sprintf("系统操作多次重试仍失败，%d 件办件办理受阻", i.Count)
+			open.Text = fmt.Sprintf("系统操作多次重试仍失败，%d 件办件无法继续办理", i.Count)
 			open.Remedy = i.Facts[ops.FactRemedy]
 		}
 

@@ -176,7 +176,7 @@ func (r *Roster) FilingWarnings(
 			found.Fine("seat.later", "", "选举委员会推选产生后，请系统管理员任命%s，「%s」由其办理",
 				n.RoleName, n.For[0])
 		default:
-			found.Warn("seat.vacant", "", "%s。可以提交，但办件将在「%s」环节受阻，请系统管理员先行任命", n.Text, n.For[0])
+			found.Warn("seat.vacant", "", "%s。可以提交，但办件将在「%s」环节无人可办，请系统管理员先行任命", n.Text, n.For[0])
 		}
 	}
 

@@ -281,31 +281,11 @@ func testOpsLists(t *testing.T, bundle storetest.Bundle) {
 	c, err := bundle.IncidentCounts(ctx, district, calendar.DateOf(storetest.Now).AddDays(1))
 	require.NoError(t, err)
 	require.Equal(t, 2, c.Total)
-	require.Contains(t, c.Kinds, ops.KindCount{Kind: ops.Code, Title: "程序出错", Count: 1, Rows: 1})
+	require.Contains(t, c.Kinds, ops.KindCount{Kind: ops.Code, Title: "程序出错", Count: 1})
 	require.Len(t, c.Kinds, len(ops.Kinds()))
-	require.Equal(t, []ops.UnitCount{{Count: 1, Rows: 1}, {Unit: "0101", Name: "桂花社区", Count: 1, Rows: 1}}, c.Units)
+	require.Equal(t, []ops.UnitCount{{Count: 1}, {Unit: "0101", Name: "桂花社区", Count: 1}}, c.Units)
 	require.Equal(t, ops.StateSum{State: ops.Open, Count: 2}, c.States[0])
 	require.Len(t, c.Trend, ops.TrendDays)
 	require.Equal(t, ops.DayCount{Day: "2026-09-01", Opened: 3}, c.Trend[ops.TrendDays-2])
 	require.Equal(t, ops.DayCount{Day: "2026-09-02", Ended: 1}, c.Trend[ops.TrendDays-1])
-
-	late := func(cause, unit, row string) ops.Finding {
-		f := finding(cause, unit, storetest.Now, storetest.CaseOwn)
-		f.Facts = map[string]string{ops.FactRow: row}
-		return f
-	}
-	storetest.Sweep(t, bundle, storetest.Now.Add(2*day), fixed{
-		kind: ops.Overdue,
-		found: []ops.Finding{
-			late("a", "0101", "1/consult"),
-			late("b", "0101", "1/consult"),
-			late("c", "XW", "1/consult"),
-			late("d", "0101", "1/review"),
-		},
-	})
-	c, err = bundle.IncidentCounts(ctx, district, calendar.DateOf(storetest.Now))
-	require.NoError(t, err)
-	require.Equal(t, []int{5, 3}, []int{c.Total, c.Rows}, "the holders of one stage share a row")
-	require.Contains(t, c.Kinds, ops.KindCount{Kind: ops.Overdue, Title: "超期未办", Count: 4, Rows: 2})
-	require.Equal(t, ops.UnitCount{Unit: "0101", Name: "桂花社区", Count: 3, Rows: 2}, c.Units[0])
 }

@@ -78,6 +78,10 @@ func testOpsOverdueSuspended(t *testing.T, b storetest.Bundle) {
 			Detect(t.Context(), storetest.Now.AddDate(0, 0, 7))
 		require.NoError(t, err)
 		require.ElementsMatch(t, want, slicex.Map(found, func(f ops.Finding) string { return f.Cause }), tag)
+
+		_, namesHolder := found[0].AwaitedHolder()
+		require.False(t, namesHolder, "its holder cannot act")
+		require.Contains(t, found[0].Sentence.Text, "已挂起")
 	}
 }
 
@@ -164,7 +168,8 @@ func testOpsUnmanned(t *testing.T, bundle storetest.Bundle) {
 	require.NoError(t, bundle.ChangeUser(ctx, "li", record.UserChange{Disabled: new(true)}))
 	storetest.Sweep(t, bundle, minute(1), detector)
 	i := one(t, bundle)
-	require.Equal(t, "「形式审查」无人可办：示例-li已停用，涉及 2 项待办。", i.Sentence.Text)
+	require.Equal(t, "「形式审查」无人可办："+storetest.Office.UnitName+"的「准入办」岗位的示例-li已停用，涉及 2 项待办。",
+		i.Sentence.Text)
 	require.Equal(t, 2, i.Count)
 	require.Equal(t, minute(1).UTC(), i.Since, "nobody knows since when: since it is seen")
 	storetest.Sweep(t, bundle, minute(2), detector)

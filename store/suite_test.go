@@ -220,6 +220,7 @@ func runSuite(t *testing.T, url func(testing.TB) string) {
 		"Notify/Robots":               testRobots,
 		"Notify/SealedLater":          testSealedLater,
 		"Notify/SealedMoved":          testSealedMoved,
+		"Ops/AppliedRemedies":         testOpsAppliedRemedies,
 		"Ops/Fold":                    testOpsFold,
 		"Ops/FoldAfterWrongDate":      testOpsFoldAfterWrongDate,
 		"Ops/PastDeadline":            testOpsPastDeadline,

@@ -190,7 +190,7 @@ func (dir *Directory) refuseStep(ctx context.Context, step Step, area string, sh
 		}
 	}
 
-	way := "请审计或运行监控人员在「运行监控」的「身份核实」中确认" + strings.Join(names, "、") +
+	way := "请审计或运行监控人员在「管理」的「身份核实」中确认" + strings.Join(names, "、") +
 		"的账号由本人使用（已通知核实人员）后重试，或改由其他人员办理。"
 	switch {
 	case len(users) == 0:

@@ -139,6 +139,13 @@ func (m Message) IsOutdated(now time.Time) bool {
 	return (!now.Before(day.Start()) && m.At.Before(day.Start())) || !now.Before(day.End())
 }
 
+// VacantAddressee is a post or a person to which messages went while nobody could receive them.
+type VacantAddressee struct {
+	Name     string    `json:"name" doc:"the post with its unit, or the person"`
+	Messages int       `json:"messages" doc:"the number of messages that nobody received"`
+	Last     time.Time `json:"last" doc:"the case time of the last of them"`
+}
+
 // Backlog counts the pending and failed messages and deliveries.
 type Backlog struct {
 	Outbox   int        `json:"outbox" doc:"the number of messages without deliveries yet"`

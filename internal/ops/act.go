@@ -35,7 +35,8 @@ type Act struct {
 	ToName  string
 	Text    string
 	At      time.Time
-	Cured   bool // for RemedyResult: the repair was carried out, whether or not it helped
+	Cured   bool   // for RemedyResult: the repair was carried out, whether or not it helped
+	Remedy  Remedy // for RemedyResult
 }
 
 // Error codes of actions on incidents.
@@ -77,7 +78,7 @@ func (i Incident) Act(a Act, last Entry) (Change, error) {
 		text = "人工关闭：" + text
 	case RemedyResult:
 		if a.Cured && i.State != Resolved {
-			i.Cured = &a.At
+			i.Cured, i.CuredBy = &a.At, a.Remedy
 		}
 	case Comment, ActRemedy:
 	default:

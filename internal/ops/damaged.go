@@ -169,7 +169,7 @@ func namesCase(err error, number string) bool {
 func mayBeHiddenBy(err error) func(Incident) bool {
 	_, rest := damage.Split(err)
 	return func(i Incident) bool {
-		number, _, isOfOneCase := strings.Cut(i.Facts[FactRow], "/")
+		number, _, isOfOneCase := strings.Cut(i.Facts[factRow], "/")
 		return rest != nil || !isOfOneCase || i.Facts[FactDuty] != "" || namesCase(err, number)
 	}
 }

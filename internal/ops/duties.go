@@ -105,8 +105,7 @@ func newDutyFinding(d awaited.Duty, kind Kind, now time.Time) Finding {
 		if d.HasDeadline {
 			why += "该项工作应于" + d.Day.Seen(now) + "前完成。"
 		}
-		f.Sentence = emphasisedSentence(procedure.ToneRed, what+"无人可办：",
-			holder.UnitName+"的「"+holder.PostTitle()+"」岗位", why)
+		f.Sentence = emphasisedSentence(procedure.ToneRed, what+"无人可办：", describePost(holder), why)
 	case Overdue:
 		f.Since = d.Day.End()
 		days := d.Day.DaysUntil(calendar.DateOf(now))

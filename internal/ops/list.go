@@ -26,7 +26,6 @@ const All State = "all"
 // Counts summarises the unresolved incidents.
 type Counts struct {
 	Total  int         `json:"total"`
-	Rows   int         `json:"rows" doc:"the number of incidents as in total, except that those of a kind with the same facts.row count once"`
 	States []StateSum  `json:"states"`
 	Kinds  []KindCount `json:"kinds"` // every kind, in the order of the list
 	Units  []UnitCount `json:"units"` // units with incidents, the most first; technical incidents have the empty unit
@@ -44,7 +43,6 @@ type KindCount struct {
 	Kind  Kind   `json:"kind"`
 	Title string `json:"title"`
 	Count int    `json:"count"`
-	Rows  int    `json:"rows"`
 }
 
 // UnitCount is the number of incidents for which a unit is responsible.
@@ -52,7 +50,6 @@ type UnitCount struct {
 	Unit  string `json:"unit"`
 	Name  string `json:"name"`
 	Count int    `json:"count"`
-	Rows  int    `json:"rows"`
 }
 
 // DayCount is the number of incidents opened and resolved on a civil day.

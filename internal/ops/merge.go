@@ -110,7 +110,7 @@ func reopenIncident(i Incident, f Finding, now time.Time) Change {
 	i.Assignee = ""
 	i.Named = ""
 	i.Quiet = false
-	i.Cured = nil
+	i.Cured, i.CuredBy = nil, ""
 	i.Times++
 	i.Version++
 	i.Finding, i.Count = f, len(f.Cases)

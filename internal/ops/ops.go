@@ -197,6 +197,7 @@ type Incident struct {
 	Assignee string     `json:"assignee,omitempty" doc:"the login of the person to whom the incident is assigned"`
 	Named    string     `json:"assignee_name,omitempty" doc:"the name of the assignee"`
 	Cured    *time.Time `json:"cured,omitempty" doc:"the time at which a remedy was last carried out on any of its cases"`
+	CuredBy  Remedy     `json:"cured_by,omitempty" doc:"the remedy that was carried out at the time cured"`
 	Times    int        `json:"times" doc:"the number of times that the incident has been opened"`
 	Count    int        `json:"count" doc:"the number of cases that the incident blocks"`
 	// isDueAgain decides which quiet incidents open again after a month.

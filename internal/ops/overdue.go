@@ -73,8 +73,15 @@ func (d OverdueDetector) Detect(ctx context.Context, now time.Time) ([]Finding, 
 		}
 
 		f := newItemFinding(item)
-		f.noteHolder(item.Holder)
 		f.Basis = basis
+		if item.Obstacle == awaited.Suspended { // its holder cannot act, and so is not named
+			f.Sentence = emphasisedSentence(procedure.ToneYellow, "办件", "已挂起",
+				fmt.Sprintf("，解除前无法办理。「%s」的期限为%s。", item.Title, item.Day.Seen(now)))
+			found = append(found, f)
+			continue
+		}
+
+		f.noteHolder(item.Holder)
 		f.Sentence = emphasisedSentence(
 			procedure.ToneRed,
 			"",
@@ -106,9 +113,8 @@ func describeEarlierDelay(delay, holder string, day calendar.Date, since, now ti
 	return emphasisedSentence(procedure.ToneRed, before, holder, "时已超期。")
 }
 
-// FactRow is the key of Finding.Facts that names a task's case and stage. The page shows the incidents of one kind that
-// have the same value in one row.
-const FactRow = "row"
+// factRow is the key of Finding.Facts that names a task's case and stage.
+const factRow = "row"
 
 // newItemFinding returns the finding for an awaited item, dated at its due time. The caller adds the sentence.
 func newItemFinding(item awaited.Item) Finding {
@@ -122,7 +128,7 @@ func newItemFinding(item awaited.Item) Finding {
 			"task":  item.Task,
 			"stage": item.Stage,
 			"title": item.Title,
-			FactRow: item.Case + "/" + item.Stage,
+			factRow: item.Case + "/" + item.Stage,
 		},
 		Cases: []Affected{{Number: item.Case, Title: item.CaseTitle, Task: item.Task}},
 	}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // Remedy is a repair, which is an operator's action to unblock stuck work (处置). It is unrelated to the remedies in
@@ -206,6 +207,11 @@ func (c Remedy) Next() string { return repairSpecs[c].next }
 // Action returns the case action that the repair performs. ok is false for a technical repair.
 func (c Remedy) Action() (a procedure.Action, ok bool) {
 	return repairSpecs[c].action, repairSpecs[c].action != ""
+}
+
+// RemedyOf returns the repair that performs a case action, and false if there is none.
+func RemedyOf(a procedure.Action) (Remedy, bool) {
+	return slicex.Find(Remedies(), func(c Remedy) bool { return a != "" && repairSpecs[c].action == a })
 }
 
 // ActsOnWholeCase reports whether the repair acts on the case, and not on one of its tasks.

@@ -103,18 +103,27 @@ func newUnmannedFinding(cause string, tasks []UnmannedTask) Finding {
 		what += fmt.Sprintf("等 %d 个环节", len(stages))
 	}
 
-	who, why := first.Holder.UnitName+"的「"+first.Holder.PostTitle()+"」岗位", "空缺"
+	before := what + "无人可办："
+	who, why := describePost(first.Holder), "空缺"
+	reason := Vacant
 	switch {
 	case first.AllRecused:
 		who, why = first.Holder.Post(), "应当回避，且上级无人可接办"
+		reason = Recused
 	case first.Holder.IsMissing():
 		who, why = "「"+first.Holder.PostTitle()+"」岗位", "尚无单位设立，请系统管理员任命"
 	case first.Disabled != "":
 		who, why = first.Disabled, "已停用"
+		reason = Disabled
+		if post := first.Post(); post.Role != "" {
+			before += describePost(post) + "的"
+		}
 	case first.Holder.User != "" && first.Holder.Role == procedure.Service:
 		who, why = first.Holder.Title(), "已停用或无答复权限"
+		reason = Disabled
 	case first.Holder.User != "":
 		who, why = first.Holder.Title(), "已不在原岗位"
+		reason = Departed
 	case len(units) > 1:
 		paths := sortedKeys(units)
 		names := slicex.Map(paths, func(path string) string { return units[path] })
@@ -124,12 +133,18 @@ func newUnmannedFinding(cause string, tasks []UnmannedTask) Finding {
 		who = f.Responsible + "的「" + first.Holder.PostTitle() + "」岗位"
 	}
 
+	f.Facts[factReason] = string(reason)
 	after := why
 	if len(tasks) > 1 {
 		after += fmt.Sprintf("，涉及 %d 项待办", len(tasks))
 	}
-	f.Sentence = emphasisedSentence(procedure.ToneRed, what+"无人可办：", who, after+"。")
+	f.Sentence = emphasisedSentence(procedure.ToneRed, before, who, after+"。")
 	return f
+}
+
+// describePost returns the unit and the post of a holder.
+func describePost(h procedure.Holder) string {
+	return h.UnitName + "的「" + h.PostTitle() + "」岗位"
 }
 
 // commonUnit returns the code of the deepest unit that the unit paths a and b share, or "" if they share none.

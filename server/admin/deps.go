@@ -84,6 +84,8 @@ type Reader interface {
 	// Lists returns the versions of a district's list without their items, newest first.
 	Lists(ctx context.Context, district string) ([]record.ListVersion, error)
 	NotifyPlans(ctx context.Context) (notify.Plans, error)
+	// VacantAddressees returns the posts and people of an area to which messages went that nobody received.
+	VacantAddressees(ctx context.Context, area string) ([]notify.VacantAddressee, error)
 	// Recipients returns the notification preferences of some users, with their addresses.
 	Recipients(ctx context.Context, users []string) (map[string]notify.Choice, error)
 	// WorkplaceUser returns the login that has a workplace account, or "".

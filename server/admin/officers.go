@@ -25,7 +25,7 @@ const singleOfficeWarning = "当前任命、停用和重置密码均立即生效
 	"系统不作限制，仅记入操作日志。"
 
 // verificationAdvice says which steps wait until accounts are verified.
-const verificationAdvice = "上述账号参与计票、监票、录入表决票和各类复核前须完成身份核实，请审计或运行监控人员在「运行监控」中确认。"
+const verificationAdvice = "上述账号参与计票、监票、录入表决票和各类复核前须完成身份核实，请审计或运行监控人员在「管理」的「身份核实」中确认。"
 
 // savePost stores a post that needs no approval. If p makes its user the first administrator, operator or auditor
 // of area, the account is also marked as trusted there, unless the area contains a district that already has its

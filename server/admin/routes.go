@@ -103,6 +103,11 @@ func (s *Service) routes() []rest.Route {
 			Described("新建或重置的账号在核实前，与经手人及其新建或重置的其他账号视为同一人，返回 409 account.same_person。审批不受限制；会签仅限制重置过的账号。"),
 		rest.Post("/account-checks", "verifyAccounts", officers, "身份核实", rest.Once(s.verifyAccounts)).
 			Described("changes 是所选账号的全部变动的 id。任一账号无法核实时，全部不保存。"),
+		rest.Get("/notify/unreached", "unreached", policy.Policy{
+			Who:   policy.InRole,
+			Roles: access.Watchers,
+		}, "提醒无法送达的人员和岗位", rest.Bind(s.listUnreached)).
+			Described("people 为站外渠道均无法送达新待办的在任人员，posts 为通知发出时无人接收的岗位。不含联系方式。"),
 		rest.Get("/deeds", "deeds", access.Audits, "操作日志", rest.Bind(s.listAuditEntries)).
 			Described(
 				"返回本区及各区共用内容（工作日历、通知模板）的日志，按时间倒序排列。日志不可修改；每条的 hash 涵盖本条及此前全部记录。" +

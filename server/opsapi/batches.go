@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/server/rest"
 )
 
@@ -68,9 +69,10 @@ func (s *Service) createBatch(ctx context.Context, in *rest.Body[BatchOrder]) (*
 // order.Days in words, or "".
 func (s *Service) validateBatch(ctx context.Context, in BatchOrder, order RemedyOrder) (string, error) {
 	action, _ := order.Remedy.Action()
+	given := []bool{len(in.Rows) > 0, in.Cases != nil, in.Incidents != nil}
 	switch {
-	case (in.Cases == nil) == (in.Incidents == nil):
-		return "", procedure.Invalidf("batch.choice", "请按办件或按卡点选定范围，二者只能选一。")
+	case slicex.Count(given, func(isGiven bool) bool { return isGiven }) != 1:
+		return "", procedure.Invalidf("batch.choice", "请勾选卡点，或按办件、按卡点种类选定范围，只能选一种。")
 	case in.Incidents != nil && !slices.Contains(batchableRepairs(in.Incidents.Kind), order.Remedy):
 		return "", procedure.Invalidf("remedy.kind", "「%s」类卡点不支持该批量处置方式。", in.Incidents.Kind.Title())
 	case in.Cases != nil && !slices.Contains(batchableRepairs(""), order.Remedy):
@@ -94,7 +96,7 @@ func (s *Service) validateBatch(ctx context.Context, in BatchOrder, order Remedy
 	}
 	var parts []string
 	if target != nil {
-		parts = append(parts, "转交 "+target.Title()+target.RoleName)
+		parts = append(parts, "转交 "+describeHolder(*target))
 	}
 	if order.Days > 0 {
 		parts = append(parts, fmt.Sprintf("%d 天，按各办件原期限的计算方式（工作日或自然日）计算", order.Days))
@@ -118,8 +120,13 @@ func batchableRepairs(kind ops.Kind) []ops.Remedy {
 }
 
 func (s *Service) listBatchRepairs(_ context.Context, in *batchRemediesInput) (*rest.Reply[[]RemedyAction], error) {
+	return rest.Answer(batchOffers(batchableRepairs(in.Kind))), nil
+}
+
+// batchOffers returns repairs with the inputs that a batch asks for.
+func batchOffers(remedies []ops.Remedy) []RemedyAction {
 	offers := []RemedyAction{}
-	for _, remedy := range batchableRepairs(in.Kind) {
+	for _, remedy := range remedies {
 		offers = append(offers, RemedyAction{
 			Remedy:  remedy,
 			Label:   remedy.Label(),
@@ -129,7 +136,7 @@ func (s *Service) listBatchRepairs(_ context.Context, in *batchRemediesInput) (*
 			Needs:   repairInputs[remedy],
 		})
 	}
-	return rest.Answer(offers), nil
+	return offers
 }
 
 // batchView returns b with flags that say whether the given user may now confirm, run, stop or resume it.

@@ -3,6 +3,7 @@ package opsapi
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -10,6 +11,7 @@ import (
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // This file selects the cases of a batch, which applies one repair to many cases. The selection is fixed when the batch
@@ -52,15 +54,38 @@ func (f *caseSelection) add(a ops.Affected) error {
 func (s *Service) selectBatchCases(ctx context.Context, in BatchOrder) (*caseSelection, error) {
 	f := &caseSelection{wholeCases: in.Remedy.ActsOnWholeCase(), seen: map[ops.Affected]bool{}}
 	var err error
-	if in.Cases != nil {
+	switch {
+	case in.Cases != nil:
 		err = s.selectByCaseFilter(ctx, *in.Cases, f)
-	} else {
+	case in.Incidents != nil:
 		err = s.selectByIncidentFilter(ctx, *in.Incidents, f)
+	default:
+		err = s.selectRows(ctx, in, f)
 	}
 	if err == nil && len(f.cases) == 0 {
 		err = procedure.Conflictf("batch.empty", "暂无符合条件的办件。")
 	}
 	return f, err
+}
+
+// selectRows adds to f those of an order's rows that the caller's table lists now, and that offer its remedy.
+func (s *Service) selectRows(ctx context.Context, in BatchOrder, f *caseSelection) error {
+	f.description = fmt.Sprintf("运行监控中勾选的 %d 项", len(in.Rows))
+	rows, err := s.listLiveRows(ctx)
+	if err != nil {
+		return err
+	}
+
+	chosen := slicex.Index(in.Rows, func(row BatchRow) (BatchRow, bool) { return row, true })
+	for _, row := range rows {
+		if !chosen[BatchRow{Case: row.Case, Task: row.Task}] || !slices.Contains(batchRemediesOf(row), in.Remedy) {
+			continue
+		}
+		if err := f.add(ops.Affected{Number: row.Case, Title: row.Title, Task: row.Task}); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // selectByCaseFilter passes the visible open cases that match in to selectCase, and sets f.description. It refuses more

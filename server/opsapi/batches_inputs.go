@@ -29,8 +29,15 @@ type BatchIncidents struct {
 	Text     string    `json:"text,omitempty" maxLength:"100"`
 }
 
-// BatchOrder is a request to apply one repair to many cases. Exactly one of Cases and Incidents selects them.
+// BatchRow names a row of GET /ops/rows.
+type BatchRow struct {
+	Case string `json:"case" maxLength:"40" doc:"the number of the row's case"`
+	Task string `json:"task,omitempty" maxLength:"80" doc:"the id of the row's task, if it has one"`
+}
+
+// BatchOrder is a request to apply one repair to many cases. Exactly one of Rows, Cases and Incidents selects them.
 type BatchOrder struct {
+	Rows      []BatchRow      `json:"rows,omitempty" maxItems:"1000" doc:"the chosen rows of GET /ops/rows; one that is no longer listed, or does not offer the remedy, is left out"`
 	Cases     *BatchCases     `json:"cases,omitempty"`
 	Incidents *BatchIncidents `json:"incidents,omitempty"`
 	Remedy    ops.Remedy      `json:"remedy" enum:"urge,reassign,escalate,extend,resume,copy,terminate,suspend,continue,retry,hold,rewind,reconcile,abandon,redeliver"`

@@ -143,15 +143,23 @@ func (s *Service) dryRunItem(
 func describePlan(a cases.Prepared, order RemedyOrder) string {
 	text := order.Remedy.Label()
 	if a.Command.Target != nil {
-		text += "，转交 " + a.Command.Target.Title() + a.Command.Target.RoleName
+		text += "，转交 " + describeHolder(*a.Command.Target)
 	}
 	if a.Command.Days > 0 {
 		text += fmt.Sprintf(" %d 天", a.Command.Days)
 	}
 	if a.Task != nil {
-		text += "：「" + a.Task.Title + "」，现由" + a.Task.Holder.Title() + a.Task.Holder.RoleName + "办理"
+		text += "：「" + a.Task.Title + "」，现由" + describeHolder(a.Task.Holder) + "办理"
 	}
 	return text + "。"
+}
+
+// describeHolder returns a person, or a unit with its post. It does not repeat the unit's name.
+func describeHolder(h procedure.Holder) string {
+	if h.User != "" {
+		return h.Title()
+	}
+	return h.UnitName + strings.TrimPrefix(h.RoleName, h.UnitName)
 }
 
 // itemRetryDelay is how long a batch waits after a case that did not respond.

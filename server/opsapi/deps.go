@@ -79,10 +79,14 @@ func (s *Service) Module() module.Module {
 
 // Reader is the part of the store that this package reads.
 type Reader interface {
+	// Calendar returns the calendar of a version; the empty version is the current one.
+	Calendar(ctx context.Context, version string) (*calendar.Calendar, error)
 	CaseTasks(ctx context.Context, number string) ([]record.Task, error)
 	Cases(ctx context.Context, scope record.Scope, filter record.CaseFilter) (record.Page[record.Case], error)
 	Command(ctx context.Context, id string) (record.Command, error)
 	Contacts(ctx context.Context, users ...string) (map[string]record.Contact, error)
+	// LateWork returns the tasks that make the cases of a scope late.
+	LateWork(ctx context.Context, scope record.Scope, now time.Time) ([]record.LateWork, error)
 	Post(ctx context.Context, id string) (record.Post, error)
 	// PostsAround returns the posts that are held on a day in some units and in their parents.
 	PostsAround(ctx context.Context, units []string, day string) (record.HeldPosts, error)
@@ -109,6 +113,10 @@ type Incidents interface {
 	// FirstCases returns up to n cases of each incident, by incident id.
 	FirstCases(ctx context.Context, scope record.Scope, ids []string, n int) (map[string][]ops.Affected, error)
 	IncidentCounts(ctx context.Context, area string, today calendar.Date) (ops.Counts, error)
+	// TasksByID returns some tasks, whoever may see them. It leaves out unknown and damaged ones.
+	TasksByID(ctx context.Context, ids []string) (map[string]record.Task, error)
+	// AppliedRemedies returns the repairs that operators have carried out on some cases, by case number.
+	AppliedRemedies(ctx context.Context, numbers []string) (map[string][]ops.Applied, error)
 	// Runs returns the last run of each detector.
 	Runs(ctx context.Context) ([]ops.Run, error)
 	// ActOnIncident returns incident.stale if the incident changed since it was read.

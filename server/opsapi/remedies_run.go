@@ -30,9 +30,10 @@ func (s *Service) applyRepair(
 
 	// Recorded before the detectors run, so that they can tell a repaired incident from one that resolved itself.
 	outcome := ops.Act{
-		What:  ops.RemedyResult,
-		Cured: done > 0,
-		Text:  fmt.Sprintf("%s：%d 件已执行，%d 件未执行。", order.Remedy.Label(), done, len(cases)-done),
+		What:   ops.RemedyResult,
+		Cured:  done > 0,
+		Remedy: order.Remedy,
+		Text:   fmt.Sprintf("%s：%d 件已执行，%d 件未执行。", order.Remedy.Label(), done, len(cases)-done),
 	}
 	if err := s.recordOutcome(ctx, area, i.ID, outcome); err != nil {
 		return r, err

@@ -23,6 +23,8 @@ func (s *Service) routes() []rest.Route {
 			Described("各种类、各状态、各单位的件数（代码为空表示系统），近 14 日每天新增和解决的件数。"),
 		rest.Get("/incidents/runs", "incidentRuns", watch, "最近一次检测记录", rest.Bind(s.getDetectorRuns)).
 			Described("返回各项检测的最近一次运行情况。lag 为清单可能滞后的秒数，-1 表示有检测从未成功；超过 120 表示清单已过时，通常因数据库或引擎无法连接所致。"),
+		rest.Get("/ops/rows", "monitorRows", watch, "运行监控表", rest.Bind(s.getMonitor)).
+			Described("卡点涉及的每项待办或每件办件列为一行，超期的待办均有一行，最多 1000 行。late_cases、piles 和 reasons 不受筛选影响。"),
 		rest.Get("/ops/health", "opsHealth", policy.Policy{
 			Who:   policy.InRole,
 			Roles: access.Watchers,
@@ -54,12 +56,12 @@ func (s *Service) routes() []rest.Route {
 			Described("复核人不得为提出人。同意即以提出人的名义执行。"),
 		rest.Post("/remedies/{id}/decline", "declineRemedy", decide, "复核不同意", rest.Once(s.declineProposal)),
 		rest.Get("/batches", "batches", watch, "批量处置", rest.Bind(s.listBatches)),
-		rest.Post("/batches", "createBatch", operate, "选定一批办件并预演", rest.Once(s.createBatch)).
-			Described("cases 与 incidents 二选一。选定后范围不再变化，最多 1000 件；预演不执行实际操作。"),
+		rest.Post("/batches", "createBatch", operate, "选定一批办件并预览", rest.Once(s.createBatch)).
+			Described("rows、cases、incidents 三选一。选定后范围不再变化，最多 1000 件；预览不执行实际操作。"),
 		rest.Get("/batches/remedies", "batchRemedies", watch, "批量处置方式", rest.Bind(s.listBatchRepairs)),
 		rest.Get("/batches/{id}", "batch", watch, "批量处置详情", rest.Bind(s.getBatch)),
 		rest.Get("/batches/{id}/items", "batchItems", watch, "批量处置结果明细", rest.Bind(s.listBatchItems)).
-			Described("plan 为预演说明，text 为结果。skipped 表示选定或执行时不满足条件，failed 表示系统出错。"),
+			Described("plan 为预览说明，text 为结果。skipped 表示选定或执行时不满足条件，failed 表示系统出错。"),
 		rest.Post("/batches/{id}/confirm", "confirmBatch", confirm, "复核批量处置", rest.Once(s.confirmBatch)).
 			Described("标记为 second 的处置须先由他人整批复核；复核人不得执行。"),
 		rest.Post("/batches/{id}/run", "runBatch", operate, "开始执行", rest.Once(s.startDraftBatch)).

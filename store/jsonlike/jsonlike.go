@@ -105,6 +105,9 @@ func CommandFiles(kind procedure.Kind) string { return `%"kind":"` + string(kind
 // events_of_services.
 const ActorIsService = `'%"role":"service"%'`
 
+// ActorIsOperator stands for procedure.Actor.Role being procedure.Operator, in events.actor.
+const ActorIsOperator = `'%"role":"` + string(procedure.Operator) + `"%'`
+
 // ActorIsDeputy stands for procedure.Actor.For being set, in events.actor. The index is events_of_deputies.
 const ActorIsDeputy = `'%"for":%'`
 

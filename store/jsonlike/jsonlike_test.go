@@ -199,6 +199,11 @@ var examples = map[string]example{
 		match:    procedure.Actor{User: "li", For: "wang"},
 		other:    procedure.Actor{User: "wang", For: "li"},
 	},
+	"ActorIsOperator": {
+		literal: jsonlike.ActorIsOperator,
+		match:   procedure.Actor{Role: procedure.Operator},
+		other:   procedure.Actor{User: string(procedure.Operator), Role: procedure.StreetFinance},
+	},
 	"ActorIsService": {
 		literal: jsonlike.ActorIsService,
 		match:   procedure.Actor{Role: procedure.Service},

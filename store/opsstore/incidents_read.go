@@ -224,14 +224,14 @@ func (r *Reader) IncidentHistory(ctx context.Context, id string) ([]ops.Entry, e
 func (r *Reader) IncidentCounts(ctx context.Context, area string, today calendar.Date) (ops.Counts, error) {
 	var c ops.Counts
 	var groups []struct {
-		Kind, State, Unit, Shared string
-		N                         int
+		Kind, State, Unit string
+		N                 int
 	}
 
 	err := incidentsInArea(r.db.Read(ctx).Table("incidents"), area).
 		Where("live").
-		Select("kind, state, unit, ? AS shared, count(*) AS n", r.sharedRow()).
-		Group("kind, state, unit, shared").
+		Select("kind, state, unit, count(*) AS n").
+		Group("kind, state, unit").
 		Scan(&groups).Error
 	if err != nil {
 		return c, fmt.Errorf("count incidents: %w", err)
@@ -240,30 +240,21 @@ func (r *Reader) IncidentCounts(ctx context.Context, area string, today calendar
 	kinds := map[ops.Kind]int{}
 	states := map[ops.State]int{}
 	units := map[string]int{}
-	kindRows, unitRows := rowSets{}, rowSets{}
 	for _, g := range groups {
 		c.Total += g.N
 		kinds[ops.Kind(g.Kind)] += g.N
 		states[ops.State(g.State)] += g.N
 		units[g.Unit] += g.N
-		kindRows.add(g.Kind, g.Shared)
-		unitRows.add(g.Unit, g.Kind+" "+g.Shared)
 	}
 
 	for _, k := range ops.Kinds() {
-		c.Kinds = append(c.Kinds, ops.KindCount{
-			Kind:  k,
-			Title: k.Title(),
-			Count: kinds[k],
-			Rows:  len(kindRows[string(k)]),
-		})
-		c.Rows += len(kindRows[string(k)])
+		c.Kinds = append(c.Kinds, ops.KindCount{Kind: k, Title: k.Title(), Count: kinds[k]})
 	}
 
 	for _, s := range []ops.State{ops.Open, ops.Acknowledged, ops.Assigned} {
 		c.States = append(c.States, ops.StateSum{State: s, Count: states[s]})
 	}
-	if c.Units, err = r.unitCounts(ctx, units, unitRows); err != nil {
+	if c.Units, err = r.unitCounts(ctx, units); err != nil {
 		return c, err
 	}
 
@@ -271,36 +262,15 @@ func (r *Reader) IncidentCounts(ctx context.Context, area string, today calendar
 	return c, err
 }
 
-// sharedRow returns the SQL for the row of 运行监控 that shows an incident: its ops.FactRow, or else its id.
-func (r *Reader) sharedRow() clause.Expr {
-	body := "body"
-	if r.db.Postgres() {
-		body = "CAST(body AS json)"
-	}
-	fact := body + " -> 'facts' ->> '" + ops.FactRow + "'"
-	return gorm.Expr("coalesce(CASE WHEN kind IN ? THEN "+fact+" END, id)",
-		[]string{string(ops.Overdue), string(ops.Silent)})
-}
-
-// rowSets holds the distinct rows of each kind or unit.
-type rowSets map[string]map[string]bool
-
-func (s rowSets) add(key, row string) {
-	if s[key] == nil {
-		s[key] = map[string]bool{}
-	}
-	s[key][row] = true
-}
-
 // unitCounts turns counts by unit code into a sorted list with the units' names.
-func (r *Reader) unitCounts(ctx context.Context, counts map[string]int, rows rowSets) ([]ops.UnitCount, error) {
+func (r *Reader) unitCounts(ctx context.Context, counts map[string]int) ([]ops.UnitCount, error) {
 	units, err := store.UnitsByCode(r.db.Read(ctx), slices.Collect(maps.Keys(counts)))
 	if err != nil {
 		return nil, err
 	}
 	list := make([]ops.UnitCount, 0, len(counts))
 	for code, n := range counts {
-		list = append(list, ops.UnitCount{Unit: code, Name: units[code].Name, Count: n, Rows: len(rows[code])})
+		list = append(list, ops.UnitCount{Unit: code, Name: units[code].Name, Count: n})
 	}
 	slices.SortFunc(list, ops.UnitCount.Compare)
 	return list, nil

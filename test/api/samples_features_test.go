@@ -362,6 +362,7 @@ func notifySamples() map[string]sample {
 		"notifyTemplate":        {path: "/notify/templates/urged", by: "admin"},
 		"saveNotifyTemplate":    {path: "/notify/templates/urged", by: "admin", body: words},
 		"previewNotifyTemplate": {path: "/notify/templates/urged/preview", by: "admin", body: words},
+		"unreached":             {path: "/notify/unreached", by: "operator"},
 		"notifyHealth":          {path: "/notify/health", by: "operator"},
 	}
 }
@@ -376,6 +377,7 @@ func opsSamples() map[string]sample {
 		},
 		"incidentCounts":      {path: "/incidents/counts", by: "admin"},
 		"incidentRuns":        {path: "/incidents/runs", by: "operator"},
+		"monitorRows":         {path: "/ops/rows", by: "operator"},
 		"opsHealth":           {path: "/ops/health", by: "inspector"},
 		"sweepIncidents":      {path: "/incidents/sweep", by: "operator"},
 		"incident":            {path: i, by: "admin"},

@@ -39,3 +39,7 @@ export async function awaited(page, words) {
   await page.getByRole("tab", { name: "详情" }).click();
   return (await unfold(page, "查看和催办")).locator("li", { hasText: words }).first();
 }
+
+/** The rows of 运行监控 whose case number, title or incident's sentence has some words. */
+export const opsRow = (page, words) =>
+  page.locator(".ops-table tbody tr", { has: page.locator(`.row-link[title*="${words}"]`) });

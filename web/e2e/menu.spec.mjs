@@ -75,7 +75,7 @@ describe("the menu", () => {
       await enter(page, "ops.bai");
       for (const [name, path] of [
         ["系统健康", "/ops/health"],
-        ["批量处置…", "/ops/batches/new"],
+        ["各环节在办件", "/ops?flow="],
       ]) {
         await byMenu(page, "运行监控");
         await page.getByRole("link", { name }).click();

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { both } from "./access.mjs";
 import { choose, enter, find, go, serving, shot, sizes, told } from "./browser.mjs";
+import { opsRow as item } from "./case.mjs";
 import { Play } from "./play.mjs";
 
 /** An application whose formal review is late, and one that asks two communities in which nobody can act any more. */
@@ -23,12 +24,11 @@ const at = serving(async (url) => {
   }
 });
 
-const item = (page, words) => page.locator(".ops-item", { hasText: words });
 const drawer = (page) => page.locator(".ant-drawer-open .incident");
 
 /** Opens what stands still, with the sentence first. */
 async function look(page, words) {
-  await item(page, words).getByRole("button").click();
+  await item(page, words).getByRole("link").click();
   await drawer(page).locator(".sentence-large").waitFor();
 }
 
@@ -44,7 +44,7 @@ describe("运行监控", () => {
 
   visit("counts the open and the late cases on each step, and lists those of a step", async (page) => {
     await enter(page, "ops.bai", "/ops");
-    await page.getByRole("tab", { name: "各环节在办件" }).click();
+    await page.getByRole("link", { name: "各环节在办件" }).click();
     await page.getByRole("button", { name: "形式审查 1 件在办 1 件超期" }).click();
     const list = page.getByRole("region", { name: "处于「形式审查」的办件" });
     await list.getByText(late).waitFor();
@@ -58,8 +58,9 @@ describe("运行监控", () => {
     await item(page, late).waitFor();
     await page.locator(".ant-btn-loading").waitFor({ state: "detached" });
     await both(page, "ops");
-    await page.getByRole("button", { name: /^超期未办/ }).click();
-    await page.waitForURL("**/ops?kind=overdue");
+    await page.getByRole("link", { name: "超期 1 件" }).waitFor();
+    await page.getByRole("button", { name: /^形式审查/ }).click();
+    await item(page, empty).first().waitFor({ state: "detached" });
     await look(page, late);
     await drawer(page)
       .locator(".sentence-large", { hasText: /超期 \d+ 个工作日未办「形式审查」/ })
@@ -84,7 +85,12 @@ describe("运行监控", () => {
   visit("shows whether the machine is well, and a case from the inside", async (page) => {
     await enter(page, "ops.bai", "/ops/health");
     await page.locator(".ops-verdict-word").waitFor();
-    await page.locator(".ant-table-row", { hasText: "超期未办" }).waitFor();
+    await page.getByRole("button", { name: /^仅能收到站内消息/ }).click();
+    await page.getByRole("dialog").getByText("示例-钱二").waitFor();
+    await both(page, "health-unreached");
+    await page.keyboard.press("Escape");
+    const figures = page.getByRole("button", { name: /^运行数据/ });
+    await figures.click();
     const panel = (name) => page.getByRole("region", { name, exact: true });
     const lines = (row) => panel("服务与队列").getByRole("row").filter({ hasText: row });
     for (const queue of ["办件", "例行"]) {
@@ -129,7 +135,9 @@ describe("运行监控", () => {
       await route.fulfill({ response: answer, json: health });
     });
     await page.reload();
-    const verdict = page.locator(".ops-verdict-down");
+    await page.locator(".ops-verdict-down", { hasText: "故障" }).waitFor();
+    await figures.click();
+    const verdict = page.locator(".ops-failures");
     for (const words of ["流程引擎在 2 秒内未响应。", "无流程处理服务接收「办件」的任务"]) {
       await verdict.getByText(words).waitFor();
       assert.equal(await page.getByText(words).count(), 1);
@@ -148,7 +156,8 @@ describe("运行监控", () => {
 
   visit("keeps a filter under a name, which a link opens for somebody else", async (page) => {
     await enter(page, "ops.bai", "/ops?kind=overdue");
-    await page.getByRole("button", { name: "视图" }).click();
+    await page.getByRole("button", { name: "更多", exact: true }).click();
+    await page.getByRole("menuitem", { name: "保存的视图" }).click();
     await page.getByLabel("视图名称").fill("超期的");
     await page.getByRole("button", { name: "保存", exact: true }).click();
     await told(page, "视图已保存");
@@ -157,7 +166,8 @@ describe("运行监控", () => {
     await page.waitForURL("**/ops?kind=overdue");
     await item(page, late).waitFor();
     // An auditor reads, and is offered no remedy.
-    await item(page, late).getByRole("button", { name: /^查看/ }).click();
+    assert.equal(await page.getByRole("checkbox").count(), 0);
+    await item(page, late).getByRole("link").click();
     const urge = drawer(page).getByRole("button", { name: "催办", exact: true });
     await drawer(page).locator(".incident-history").waitFor();
     assert.equal(await urge.count(), 0);
@@ -166,7 +176,6 @@ describe("运行监控", () => {
     const [{ id, version }] = (await play.ask("ops.bai", "GET", `/incidents?case=${late}`)).items;
     await play.ask("ops.bai", "POST", `/incidents/${id}/acknowledge`, { version });
     await drawer(page).locator(".incident-history", { hasText: "已知悉" }).waitFor();
-    await item(page, late).getByText("已知悉").waitFor();
   });
 
   visit("gives what nobody can do to somebody else, and it is mended", async (page) => {
@@ -193,7 +202,7 @@ describe("运行监控", () => {
       }
       assert.fail("cannot be reached with the Tab key");
     };
-    await reach(item(page, late).getByRole("button"));
+    await reach(item(page, late).getByRole("link"));
     await page.keyboard.press("Enter");
     await reach(drawer(page).getByRole("button", { name: "延期", exact: true }));
     await page.keyboard.press("Enter");

@@ -75,4 +75,4 @@ picture("setup", "admin.shui", "/admin/setup?step=procedures", "开通事项并�
 picture("define", "admin.shui", copyTemplate, "检查通过", (page) =>
   page.getByRole("tab", { name: "办理步骤" }).click(),
 );
-picture("ops", "ops.bai", "/ops", "无人可办");
+picture("ops", "ops.bai", "/ops", "账号已停用");

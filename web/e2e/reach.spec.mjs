@@ -6,6 +6,7 @@ import { text } from "node:stream/consumers";
 import { after, it } from "node:test";
 import { both, fitForAll } from "./access.mjs";
 import { choose, enter, serving, shot, told } from "./browser.mjs";
+import { opsRow } from "./case.mjs";
 import { Play, soon } from "./play.mjs";
 
 const [worker, resident] = ["13800000001", "13900001234"];
@@ -107,10 +108,7 @@ it("texts the worker and the resident, and lists a refusal until it is sent agai
   await at.visit("wide", async (page) => {
     await enter(page, "ops.bai", "/ops?kind=undelivered");
     await button(page, "立即检测").click();
-    await page
-      .locator(".ops-item", { hasText: /短信发送失败.*GONGZHI_SMS_SIGN/ })
-      .getByRole("button")
-      .click();
+    await opsRow(page, "GONGZHI_SMS_SIGN").getByRole("link").first().click();
     await page.getByRole("dialog").getByText(number).first().waitFor();
     await both(page, "reach-incident");
     code = "success";

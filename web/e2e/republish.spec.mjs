@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { both } from "./access.mjs";
 import { enter, serving, told } from "./browser.mjs";
-import { moreButton, pressMore, recorded } from "./case.mjs";
+import { moreButton, opsRow, pressMore, recorded } from "./case.mjs";
 import { organiser, Vote } from "./vote.mjs";
 
 const title = { again: "楼道照明更新", short: "屋面防水改造", fresh: "门禁系统更换" };
@@ -84,7 +84,7 @@ describe("补公示", () => {
 
   visit("displays one again that was too short, for as long as it must be, and the cause is gone", async (page) => {
     await enter(page, "ops.bai", "/ops?kind=clock");
-    await page.locator(".ops-item", { hasText: title.short }).getByRole("button").click();
+    await opsRow(page, title.short).getByRole("link").click();
     await drawer(page).locator(".sentence-large", { hasText: "少于 15 日" }).waitFor();
     await drawer(page).getByRole("button", { name: "补公示", exact: true }).click();
     assert.equal(await page.locator("#days").inputValue(), "15");

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { enter, find, serving, shot } from "./browser.mjs";
+import { opsRow as item } from "./case.mjs";
 import { Play, soon } from "./play.mjs";
 
 let play;
@@ -67,12 +68,11 @@ async function listed(kinds) {
   assert.ok(await soon(found, 60_000), "not everything is found");
 }
 
-const item = (page, words) => page.locator(".ops-item", { hasText: words });
 const drawer = (page) => page.locator(".ant-drawer-open .incident");
 
 /** Opens a line, reads in one sentence what is wrong and since when, and mends it. */
 async function mend(page, line, { says, remedy, fill, outcome }) {
-  await item(page, line).getByRole("button").click();
+  await item(page, line).getByRole("link").click();
   await drawer(page).locator(".sentence-large", { hasText: says }).waitFor();
   await drawer(page).getByRole("button", { name: remedy, exact: true }).first().click();
   await fill?.();
@@ -124,7 +124,7 @@ describe("four kinds of standstill, one visit", () => {
       const sweep = page.getByRole("button", { name: "立即检测" });
       await sweep.click();
       await jump((await now()) + 2 * minute);
-      const empty = page.getByText("暂无受阻的办件");
+      const empty = page.getByText("暂无卡点");
       assert.ok(
         await soon(async () => {
           await sweep.click();

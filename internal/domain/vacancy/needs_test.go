@@ -81,7 +81,8 @@ func TestRoster(t *testing.T) {
 		return all
 	}
 	require.Empty(t, warnings(r, "S1", `{"communities":["12"]}`), "vacancies elsewhere do not matter")
-	require.Equal(t, "新华社区（东关街道）尚未任命社区主任。可以提交，但办件将在「社区意见」环节无人可办，请系统管理员先行任命|", warnings(r, "S1", `{"lots":[{"at":"11"}]}`))
+	require.Equal(t, "新华社区（东关街道）尚未任命社区主任。可以提交，但办件将在「社区意见」环节无人可办，请系统管理员先行任命|",
+		warnings(r, "S1", `{"lots":[{"at":"11"}]}`))
 	require.Contains(t, warnings(r, "S2", `{}`), "西关街道尚未任命法律顾问")
 	require.Contains(t, warnings(vacancy.New(units(), "D", held[:4], nil), "S1", `{}`), "本区尚未任命联审成员")
 	left := vacancy.New(units(), "D", held, []record.Post{{Unit: "SF", Role: procedure.AdmissionMember}})

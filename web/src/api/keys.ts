@@ -52,7 +52,6 @@ export const keys = {
   incidents: (filter?: unknown) =>
     filter === undefined ? (["incidents"] as const) : (["incidents", "list", filter] as const),
   incident: (id: string, ...part: string[]) => ["incidents", "one", id, ...part] as const,
-  incidentCounts: ["incidents", "counts"] as const,
   incidentRuns: ["incidents", "runs"] as const,
   remedies: ["incidents", "remedies"] as const,
   systemHealth: ["system-health"] as const,
@@ -71,6 +70,7 @@ export const keys = {
   messages: (filter?: unknown) => (filter === undefined ? (["messages"] as const) : (["messages", filter] as const)),
   notifyChoice: ["notify", "choice"] as const,
   notifyHealth: ["notify", "health"] as const,
+  unreached: ["notify", "unreached"] as const,
   templates: ["notify", "templates"] as const,
   templatePreview: (kind: string, words: unknown) => ["notify", "preview", kind, words] as const,
 };

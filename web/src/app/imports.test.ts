@@ -84,7 +84,7 @@ describe("imports between folders", () => {
     ["features/one/X.tsx", 'import "../case/case.css";', "move what they share"],
     ["lib/x.ts", 'import { X } from "../features/case/api";', "shared code imports no page"],
     ["features/act/X.tsx", 'import { X } from "../case/api";', "features/act is in an import cycle"],
-    ["features/ops/X.tsx", 'import { X } from "../batch/batch";', "features/ops is in an import cycle"],
+    ["features/ops/X.tsx", 'import { X } from "../cases/CasesPage";', "features/ops is in an import cycle"],
   ])("refuse %s with %s", (path, text, message) => {
     expect(violations({ ...planted, [path]: text }).join("\n")).toContain(message);
   });

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import type { Me } from "../api/types";
 import { isAt, isForbidden, menuOf, viewAt } from "./menu";
 
-const user = (menu: Me["menu"], audit = false) => ({ menu, may: { audit } }) as Me;
+const user = (menu: Me["menu"], audit = false, role = "") => ({ menu, may: { audit }, active: { role } }) as Me;
 const pages = (me: Me) => Object.fromEntries(menuOf(me).map((e) => [e.label, e.views.map((v) => v.to)]));
 
 const everything = user([
@@ -69,4 +69,11 @@ it("closes the pages that a role has not, and no other", () => {
   const closed = (me: Me) => paths.filter((p) => isForbidden(me, p));
   expect(closed(user(["desk", "cases"]))).toEqual(["/ops", "/ops/health", "/admin/users"]);
   expect(closed(user(["desk", "cases", "ops", "definitions"]))).toEqual(["/admin/users"]);
+});
+
+it("opens to an operator the verification of accounts, and no other page of their administration", () => {
+  const operator = user(["ops"], false, "operator");
+  expect(pages(operator).管理).toEqual(["/admin/checks"]);
+  expect(["/admin/checks", "/admin/users"].map((path) => isForbidden(operator, path))).toEqual([false, true]);
+  expect(isForbidden(user(["ops"], false, "supervision"), "/admin/checks")).toBe(true);
 });

@@ -22,7 +22,10 @@ export interface MenuEntry {
 
 const administers = (me: Me) => !me.may.audit;
 
+const verifies = (me: Me) => ["admin", "auditor", "operator"].includes(me.active.role);
+
 const adminViews: MenuView[] = [
+  { key: "admin", when: (me) => me.may.audit, group: "系统", to: "/admin/deeds", label: "操作日志" },
   { key: "admin", when: administers, to: "/admin/setup", label: "开始使用" },
   {
     key: "admin",
@@ -32,6 +35,7 @@ const adminViews: MenuView[] = [
     also: "/admin/staff",
     label: "账号与岗位",
   },
+  { key: "ops", when: verifies, group: "人员和单位", to: "/admin/checks", label: "身份核实" },
   { key: "admin", when: administers, group: "人员和单位", to: "/admin/posts", label: "岗位设置" },
   { key: "admin", when: administers, group: "人员和单位", to: "/admin/units", label: "单位" },
   { key: "definitions", group: "事项和规则", to: "/definitions", label: "事项设计" },
@@ -50,7 +54,6 @@ const adminViews: MenuView[] = [
   { key: "admin", when: administers, group: "系统", to: "/admin/sign-in", label: "登录规则" },
   { key: "admin", when: administers, group: "系统", to: "/admin/site", label: "网站信息" },
   { key: "admin", when: (me) => administers(me) && !me.demo, group: "系统", to: "/admin/phrase", label: "恢复口令" },
-  { key: "admin", when: (me) => me.may.audit, group: "系统", to: "/admin/deeds", label: "操作日志" },
 ];
 
 const entries: MenuEntry[] = [
@@ -118,5 +121,6 @@ const restricted = ["overview", "ops", "definitions", "admin"] as const;
 
 /** Whether a path is in a restricted part of the console that the user lacks. */
 export function isForbidden(me: Me, pathname: string): boolean {
-  return restricted.some((key) => !me.menu.includes(key) && isBelow(pathname, `/${key}`));
+  const isInMenu = menuOf(me).some((entry) => viewAt(entry, pathname));
+  return !isInMenu && restricted.some((key) => !me.menu.includes(key) && isBelow(pathname, `/${key}`));
 }

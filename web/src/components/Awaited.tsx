@@ -37,8 +37,8 @@ export function ReadTag({ of }: { of?: Awaited }) {
   );
 }
 
-/** The reminders of a task in one line. The short one fits a table, and says whether the task was read. */
-export function Reminders({ of, short }: { of?: Awaited; short?: boolean }) {
+/** The reminders of a task in one line. The short one fits a table, and says if the task was read, unless told not to. */
+export function Reminders({ of, short, read = true }: { of?: Awaited; short?: boolean; read?: boolean }) {
   if (!of?.people.length) {
     return null;
   }
@@ -48,7 +48,7 @@ export function Reminders({ of, short }: { of?: Awaited; short?: boolean }) {
   const whole = line(count > 0 ? `已提醒 ${count} 次` : none, channels, next && `下次提醒 ${moment(next)}`);
   return (
     <span className={reach === "failed" ? "reminders-failed" : undefined} title={short ? whole : undefined}>
-      {short ? line(count > 0 ? `${count} 次` : none, channels, of.read ? "已读" : "未读") : whole}
+      {short ? line(count > 0 ? `${count} 次` : none, channels, read ? (of.read ? "已读" : "未读") : "") : whole}
     </span>
   );
 }

@@ -7,6 +7,7 @@ import { PageHead } from "../../components/PageHead";
 import { DocumentTemplates } from "../doctemplates/DocumentTemplates";
 import { SystemSection } from "../systems/SystemSection";
 import { TemplateSection } from "../templates/TemplateSection";
+import { AccountChecks } from "./AccountChecks";
 import { AuditSection } from "./AuditSection";
 import { CalendarSection } from "./CalendarSection";
 import { ChannelSection } from "./ChannelSection";
@@ -98,6 +99,14 @@ const audited: Section[] = [
   },
 ];
 
+/** Administrators, auditors and operators all have this one. */
+const checks: Section = {
+  key: "checks",
+  title: "身份核实",
+  help: "请向账号持有人核实：当前密码由其自行设置，且可正常登录。",
+  Body: AccountChecks,
+};
+
 /** An administrator begins on these pages and not on the desk, so they show the work that belongs to no case. */
 const sectionsWithWork = ["setup", "users"];
 
@@ -105,7 +114,7 @@ export function Component() {
   const navigate = useNavigate();
   const { section } = useParams();
   const me = useMe();
-  const mine = me.may.audit ? audited : sections;
+  const mine = [...(me.may.audit ? audited : sections), checks];
   const shown = mine.find((s) => s.key === section);
   if (!shown) {
     return <Navigate to={`/admin/${mine[0]?.key}`} replace />;

@@ -5,15 +5,13 @@ import { keys } from "../../api/keys";
 import { useProcedures } from "../../api/procedures";
 import { ExportButton } from "../../components/ExportButton";
 import { cardOptions, SelectFilter, TextFilter, UnitFilter } from "../../components/Filters";
-import { LinkButton } from "../../components/LinkButton";
 import { ListPage } from "../../components/ListPage";
 import { caseStates } from "../../components/Tags";
 import { useFilters } from "../../components/useFilters";
 import { usePages } from "../../components/usePages";
 import { useUnitName } from "../../components/useUnitName";
 import { compact, oneOf } from "../../lib/filters";
-import { useOperates } from "../ops/api";
-import { batchLink } from "../ops/batchLink";
+import { BatchButton } from "../ops/BatchButton";
 import { AlterationNote } from "./AlterationNote";
 import { CaseCards } from "./CaseCards";
 import { CaseTable } from "./CaseTable";
@@ -59,9 +57,8 @@ export function Component() {
   const [ticked, setTicked] = useState<string[]>([]);
   const hasTicks = lists.notices || lists.payouts;
   const ticks = hasTicks ? { numbers: tickedAmong(pages.data ?? [], ticked), onChange: setTicked } : undefined;
-  const operates = useOperates();
   const unitName = useUnitName();
-  // Neither a batch nor the counts by stage know these conditions.
+  // The counts by stage do not know these conditions.
   const narrowed = Boolean(filter.area || filter.focus || filter.held_by || filter.altered);
   const chosen = {
     area: filter.area && `${filter.held_by && filter.focus ? "承办" : "涉及"}：${unitName(filter.area)}`,
@@ -79,10 +76,7 @@ export function Component() {
       hint="选择事项后，可查看各办件所处的阶段。"
       actions={
         <>
-          {/* A batch does not choose by stage: it would take more than the list shows. */}
-          {operates && !filter.segment && !narrowed && (
-            <LinkButton to={batchLink("cases", { ...filter })}>批量处置…</LinkButton>
-          )}
+          <BatchButton filter={filter} />
           <ExportButton
             request={() =>
               api.GET("/api/v1/cases.xlsx", {

@@ -104,6 +104,7 @@ const targets: Partial<Record<Message["kind"], string>> = {
   prepared: "/desk",
   returned: "/desk",
   review: "/ops",
+  verify: "/admin/checks",
   system: "/systems",
   feedback: "/feedback?tab=waiting",
   feedback_answer: "/feedback?tab=own",

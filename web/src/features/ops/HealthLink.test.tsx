@@ -18,7 +18,9 @@ function render(verdict: HealthVerdict) {
   );
 }
 
-it("shows the verdict only when something is wrong", () => {
-  expect(render({ level: "down", word: "故障", why: [] })).toContain(">系统健康：故障<");
-  expect(render({ level: "normal", word: "正常", why: [] })).toContain(">系统健康<");
+it("names the worst failure, and no other", () => {
+  const html = render({ level: "down", word: "故障", why: ["数据库无法写入。", "提醒延迟 3 分钟。"] });
+  expect(html).toContain(">数据库无法写入。<");
+  expect(html).not.toContain("提醒延迟");
+  expect(render({ level: "normal", word: "正常", why: [] })).toContain(">正常<");
 });

@@ -1,17 +1,17 @@
 import { CheckCircleOutlined, CloseCircleOutlined, WarningOutlined } from "@ant-design/icons";
 import { useQuery } from "@tanstack/react-query";
-import { Table, type TableColumnsType } from "antd";
 import type { ReactNode } from "react";
 import { api, data } from "../../api/client";
 import { keys } from "../../api/keys";
-import type { HealthVerdict, NotifyHealth, Run } from "../../api/types";
-import { useNow } from "../../app/now";
-import { EmptyState, Loaded } from "../../components/Loaded";
-import { PageHead, Trail } from "../../components/PageHead";
+import type { HealthVerdict, NotifyHealth } from "../../api/types";
+import { Fold } from "../../components/Fold";
+import { Loaded } from "../../components/Loaded";
+import { Trail } from "../../components/PageHead";
 import { moment } from "../../lib/dates";
+import { groupBy } from "../../lib/groups";
 import { useRuns, useSystemHealth } from "./api";
 import { type Figure, Figures, HealthPanels } from "./HealthPanels";
-import { formatDuration } from "./incidents";
+import { Unreached } from "./Unreached";
 import { WorkplacePanel } from "./WorkplacePanel";
 import "./ops.css";
 
@@ -28,150 +28,83 @@ const unreached: HealthVerdict = {
   why: ["未能获取程序、数据库和流程引擎的当前状态，以下为上次结果。"],
 };
 
-/** Shows the health of the programs, the database, the engine and the notifications. */
+/** Names what has failed among the programs, the database, the engine and the notifications. Figures are folded away. */
 export function Component() {
-  const runs = useRuns();
   const machine = useSystemHealth();
+  const verdict = machine.data && (machine.isError ? unreached : machine.data.verdict);
+  const failed = useRuns().data?.runs.filter((run) => run.error) ?? [];
   const notify = useQuery({
     queryKey: keys.notifyHealth,
     queryFn: () => data(api.GET("/api/v1/notify/health")),
     refetchInterval: 30_000,
   });
-  const now = useNow();
   return (
     <div className="page">
-      <PageHead
-        title="系统健康"
-        trail={<Trail links={{ "/ops": "运行监控" }} here="系统健康" />}
-        help={machine.data && `共治 ${machine.data.version}`}
-      />
-      <Loaded query={machine} rows={2}>
-        {(h) => <Verdict of={machine.isError ? unreached : h.verdict} />}
-      </Loaded>
-      {machine.data?.proxy && (
-        <p className="panel panel-pad">
-          <WarningOutlined aria-hidden /> 代理服务器 {machine.data.proxy} 未列入
-          GONGZHI_TRUSTED_PROXIES：所有用户将被视为同一来源，一人输错密码也可能导致其他用户被锁定。请配置后重启。
+      <div>
+        <p className="muted page-trail">
+          <Trail links={{ "/ops": "运行监控" }} here="系统健康" />
         </p>
-      )}
-      <HealthPanels machine={machine} />
-      <section className="panel ops-runs" aria-labelledby="health-runs">
-        <h2 id="health-runs">检测</h2>
-        <Loaded query={runs} rows={6}>
-          {(r) => <RunTable runs={r.runs} now={now} />}
-        </Loaded>
-      </section>
+        <div className="ops-head">
+          <h1>系统健康</h1>
+          {verdict && (
+            <p className={`ops-verdict-${verdict.level}`} role="status">
+              <strong className="ops-verdict-word">
+                {icons[verdict.level]} {verdict.word}
+              </strong>
+            </p>
+          )}
+        </div>
+      </div>
+      <Loaded query={machine} rows={2}>
+        {({ proxy }) => (
+          <ul className="panel panel-pad stack ops-failures">
+            {verdict?.why.map((why) => (
+              <li key={why}>{why}</li>
+            ))}
+            {groupBy(failed, (run) => run.error).map(([error, runs]) => (
+              <li key={error} className="ops-error">
+                {runs.map((run) => run.title).join("、")}：{error}
+              </li>
+            ))}
+            {proxy && (
+              <li>
+                代理服务器 {proxy} 未列入
+                GONGZHI_TRUSTED_PROXIES：所有用户将被视为同一来源，一人输错密码也可能导致其他用户被锁定。请配置后重启。
+              </li>
+            )}
+          </ul>
+        )}
+      </Loaded>
       <section className="panel panel-pad stack" aria-labelledby="health-notify">
         <h2 id="health-notify">提醒发送</h2>
-        <Loaded query={notify} rows={3}>
+        <Loaded query={notify} rows={1}>
           {(n) => <Sending of={n} />}
         </Loaded>
+        <Unreached />
       </section>
       <WorkplacePanel />
+      <Fold title="运行数据" summary={machine.data && `共治 ${machine.data.version}，队列、数据库、流程引擎和存储`}>
+        <HealthPanels machine={machine} />
+      </Fold>
     </div>
   );
 }
 
-function Verdict({ of }: { of: HealthVerdict }) {
-  return (
-    <div className={`ops-verdict ops-verdict-${of.level}`} role="status">
-      <p className="ops-verdict-word">
-        {icons[of.level]} {of.word}
-      </p>
-      {of.why.length === 0 ? (
-        <p>检测按时进行，程序、队列、数据库、流程引擎、存储和提醒发送均未发现问题。</p>
-      ) : (
-        <ul>
-          {of.why.map((w) => (
-            <li key={w}>{w}</li>
-          ))}
-        </ul>
-      )}
-    </div>
-  );
-}
-
-function RunTable({ runs, now }: { runs: Run[]; now: Date }) {
-  const columns: TableColumnsType<Run> = [
-    {
-      title: "检测",
-      key: "title",
-      render: (_, r) => (
-        <>
-          {r.title}
-          {r.error && (
-            <span className="only-narrow">
-              <RunState of={r} />
-            </span>
-          )}
-        </>
-      ),
-    },
-    { title: "最近一次", key: "at", responsive: ["md"], render: (_, r) => <span className="num">{moment(r.at)}</span> },
-    {
-      title: "最近成功",
-      key: "ok",
-      render: (_, r) =>
-        r.last_ok ? (
-          <span className="num nowrap">{formatDuration((now.getTime() - Date.parse(r.last_ok)) / 1000)}前</span>
-        ) : (
-          <span className="ops-late">从未成功</span>
-        ),
-    },
-    {
-      title: "用时",
-      key: "took",
-      width: 96,
-      responsive: ["md"],
-      render: (_, r) => <span className="num">{r.took_ms} 毫秒</span>,
-    },
-    { title: "发现问题", key: "found", width: 80, render: (_, r) => <span className="num">{r.found} 个</span> },
-    { title: "结果", key: "error", responsive: ["md"], render: (_, r) => <RunState of={r} /> },
-  ];
-  return (
-    <Table<Run>
-      rowKey="kind"
-      columns={columns}
-      dataSource={runs}
-      pagination={false}
-      locale={{
-        emptyText: <EmptyState title="暂无检测记录" hint="检测每分钟进行一次，也可在运行监控中点击「立即检测」。" />,
-      }}
-    />
-  );
-}
-
-function RunState({ of }: { of: Run }) {
-  return of.error ? (
-    <span>
-      <span className="tag tag-yellow">出错</span> <span className="pre">{of.error}</span>
-    </span>
-  ) : (
-    <span className="tag tag-accent">正常</span>
-  );
-}
-
+/** Names the channels, and counts only what has not gone out. */
 function Sending({ of }: { of: NotifyHealth }) {
   const lines: Figure[] = [
-    ["待分发", of.outbox, "尚未分配接收人和渠道的提醒"],
+    ["待分发", of.outbox, of.oldest ? `最早为 ${moment(of.oldest)}` : ""],
     ["待发送", of.queued, "已到发送时间"],
     ["延后发送", of.held, "免打扰时段"],
     ["重试中", of.retrying, "发送失败，正在重试"],
     ["未送达", of.failed, "不再重试"],
-    ["无接收人", of.nobody, "岗位空缺"],
   ];
+  const ready = of.channels.filter((c) => c.ready).map((c) => c.title);
+  const unsent = lines.filter(([, count]) => count !== 0);
   return (
     <>
-      <Figures of={lines} />
-      {of.oldest && <p>最早的未发送提醒：{moment(of.oldest)}。</p>}
-      <p className="row">
-        {of.channels.map((c) => (
-          <span key={c.channel}>
-            {c.title}：
-            {c.ready ? <span className="tag tag-accent">已配置</span> : <span className="tag tag-grey">{c.why}</span>}
-          </span>
-        ))}
-      </p>
+      <p>{ready.length > 0 ? `已配置的渠道：${ready.join("、")}。` : "尚未配置站外渠道，提醒仅通过站内消息发送。"}</p>
+      {unsent.length > 0 && <Figures of={unsent} />}
     </>
   );
 }

@@ -1,54 +1,30 @@
-import { ReloadOutlined } from "@ant-design/icons";
-import { App, Button, Skeleton, Tabs } from "antd";
-import { lazy, Suspense } from "react";
-import { Navigate, useParams } from "react-router";
+import { DownOutlined, ReloadOutlined } from "@ant-design/icons";
+import { App, Button, Dropdown } from "antd";
+import { lazy, Suspense, useState } from "react";
+import { Link, Navigate, useMatch, useNavigate, useParams } from "react-router";
 import { errorMessage } from "../../api/errors";
-import type { IncidentCounts } from "../../api/types";
-import { LinkButton } from "../../components/LinkButton";
-import { EmptyState, Failure, Loaded } from "../../components/Loaded";
-import { LoadedPages } from "../../components/LoadedList";
-import { PageHead } from "../../components/PageHead";
+import { Loaded } from "../../components/Loaded";
 import { useFilters } from "../../components/useFilters";
-import { moment } from "../../lib/dates";
-import { compact, oneOf } from "../../lib/filters";
-import { AccountChecks } from "./AccountChecks";
-import { type IncidentFilter, useIncidentCounts, useIncidents, useOperates, useRuns, useSweep, useView } from "./api";
-import { batchLink } from "./batchLink";
+import { useMonitor, useOperates, useRuns, useSweep, useView } from "./api";
+import { BatchDialog } from "./BatchDialog";
+import { BatchList } from "./BatchList";
 import { HealthLink } from "./HealthLink";
 import { IncidentDrawer } from "./IncidentDrawer";
-import { byKind, incidentStates, kindIn } from "./incidents";
-import { KindGroup } from "./KindGroup";
-import { KindChips, OpsFilters } from "./OpsFilters";
+import { OpsFilters } from "./OpsFilters";
+import { OpsTable } from "./OpsTable";
+import { Piles } from "./Piles";
 import { Proposals } from "./Proposals";
+import { filterOf } from "./rows";
 import { Views } from "./Views";
 import "./ops.css";
 
-const TrendChart = lazy(() => import("./TrendChart"));
 const StepCounts = lazy(() => import("./StepCounts"));
 
-interface ViewProps {
-  search: URLSearchParams;
-  set: ReturnType<typeof useFilters>[1];
-}
-
-const states = [...(Object.keys(incidentStates) as (keyof typeof incidentStates)[]), "all"] as const;
-
-/**
- * The operators' page. It lists incidents (causes that block cases), and leads to the actions that fix them (remedies).
- */
+/** The operators' page: a table of what stands still, below the steps at which late work piles up. */
 export function Component() {
-  const { id } = useParams();
-  const [search, set] = useFilters();
+  const [search] = useFilters();
   const view = search.get("view");
-  if (view) {
-    return <OpenView id={view} />;
-  }
-  return (
-    <>
-      <Ops search={search} set={set} />
-      <IncidentDrawer id={id} />
-    </>
-  );
+  return view ? <OpenView id={view} /> : <Ops />;
 }
 
 /** Redirects the link to a saved view to the filters that it holds. */
@@ -62,128 +38,59 @@ function OpenView({ id }: { id: string }) {
   );
 }
 
-/** The page has two views: the incidents, and with `?flow=` the open cases on the steps of a procedure. */
-function Ops({ search, set }: ViewProps) {
-  const operates = useOperates();
+/** With `?flow=` the page shows the open cases on the diagram of a procedure, instead of the table. */
+function Ops() {
+  const { id } = useParams();
+  const batch = useMatch("/ops/batches/:id")?.params.id;
+  const navigate = useNavigate();
+  const [search] = useFilters();
+  const monitor = useMonitor(filterOf(search));
+  const late = monitor.data?.late_cases;
   return (
-    <div className="page">
-      <PageHead title="运行监控" help={<Checked />}>
+    <div className="page ops">
+      <div className="ops-head">
+        <h1>运行监控</h1>
+        <p className="grow muted">
+          {Boolean(late) && (
+            <Link to="/ops?late=1" className="ops-total">
+              超期 <strong className="text-late num">{late}</strong> 件
+            </Link>
+          )}
+          <Checked />
+        </p>
+        <More />
         <HealthLink />
-        <LinkButton to={operates ? batchLink("incidents", { ...filterOf(search) }) : "/ops/batches"}>
-          {operates ? "批量处置…" : "批量处置"}
-        </LinkButton>
-        <Views query={search.toString()} />
-        <SweepButton />
-      </PageHead>
-      <Proposals />
-      <AccountChecks />
-      <Tabs
-        activeKey={search.has("flow") ? "steps" : "incidents"}
-        onChange={(key) => set({ flow: key === "steps" ? "admission" : undefined, step: undefined })}
-        destroyOnHidden
-        items={[
-          { key: "incidents", label: "卡点", children: <Incidents search={search} set={set} /> },
-          {
-            key: "steps",
-            label: "各环节在办件",
-            children: (
-              <Suspense>
-                <StepCounts />
-              </Suspense>
-            ),
-          },
-        ]}
-      />
-    </div>
-  );
-}
-
-function filterOf(search: URLSearchParams): IncidentFilter {
-  return compact({
-    kind: kindIn(search),
-    state: oneOf(search.get("state"), states),
-    unit: search.get("unit") ?? undefined,
-    assignee: search.get("assignee") ?? undefined,
-    case: search.get("case") ?? undefined,
-    text: search.get("text") ?? undefined,
-  });
-}
-
-function Incidents({ search, set }: ViewProps) {
-  const filter = filterOf(search);
-  const pages = useIncidents(filter);
-  const counts = useIncidentCounts();
-  const filtered = Object.keys(filter).length > 0;
-  const clear = () => set(Object.fromEntries([...search.keys()].map((k) => [k, undefined])));
-  return (
-    <div className="stack">
-      <KindChips counts={counts.data} value={filter.kind} onChange={(kind) => set({ kind })} />
-      <OpsFilters filter={filter} set={set} />
-      <div className="ops-columns">
-        <div className="panel ops-list">
-          <LoadedPages
-            pages={pages}
-            rows={8}
-            empty={<Nothing filtered={filtered} clear={clear} />}
-            total="已全部显示。同一办件、同一环节的同类问题合并计为一条。"
-          >
-            {(rows) =>
-              byKind(rows).map((group) => (
-                <KindGroup key={group.kind} group={group} filter={filter} search={search.toString()} />
-              ))
-            }
-          </LoadedPages>
-        </div>
-        <aside className="stack" aria-label="趋势和单位">
-          <Aside counts={counts} unit={filter.unit} onUnit={(unit) => set({ unit })} />
-        </aside>
       </div>
+      <Proposals />
+      {search.has("flow") ? (
+        <Suspense>
+          <StepCounts />
+        </Suspense>
+      ) : (
+        <Loaded query={monitor} rows={12}>
+          {(table) => (
+            <>
+              <Piles piles={table.piles} />
+              <section className="panel" aria-label="卡点">
+                <OpsFilters table={table} />
+                <OpsTable table={table} />
+              </section>
+            </>
+          )}
+        </Loaded>
+      )}
+      <IncidentDrawer id={batch ? undefined : id} rows={monitor.data?.rows ?? []} />
+      {batch && <BatchDialog id={batch} onClose={() => navigate("/ops")} />}
     </div>
   );
 }
 
-function Nothing({ filtered, clear }: { filtered: boolean; clear: () => void }) {
-  const runs = useRuns().data?.runs ?? [];
-  const at = runs
-    .map((r) => r.at)
-    .sort()
-    .at(-1);
-  return filtered ? (
-    <EmptyState
-      title="暂无符合条件的卡点"
-      hint="可放宽筛选条件；默认仅显示未解决的卡点。"
-      action={<Button onClick={clear}>清除筛选</Button>}
-    />
-  ) : (
-    <EmptyState
-      title="暂无受阻的办件"
-      hint={
-        at ? `最近一次检测：${moment(at)}。办件受阻时，原因和处置方式将在此列出。` : "尚未检测，可点击「立即检测」。"
-      }
-    />
-  );
-}
-
-/** Says when the detectors last ran. If they are late, it says so in words as well as in colour. */
+/** Says when the detectors last ran, and lets an operator run them now. If they are late, it says so in words. */
 function Checked() {
   const { data, error } = useRuns();
-  if (error || !data) {
-    return error ? <span className="ops-late">检测情况加载失败</span> : "正在读取检测情况";
-  }
-  return (
-    <span className={data.fresh.level === "normal" ? undefined : "ops-late"} role="status">
-      {data.fresh.text}
-    </span>
-  );
-}
-
-function SweepButton() {
   const sweep = useSweep();
   const { message } = App.useApp();
-  if (!useOperates()) {
-    return null;
-  }
-  const go = async () => {
+  const check = async () => {
     try {
       const { done } = await sweep.mutateAsync();
       message.info(done ? "检测完成" : "检测进行中，结果将自动显示");
@@ -191,69 +98,49 @@ function SweepButton() {
       message.warning(errorMessage(error));
     }
   };
-  return (
-    <Button type="primary" icon={<ReloadOutlined aria-hidden />} loading={sweep.isPending} onClick={go}>
-      立即检测
-    </Button>
-  );
-}
-
-interface AsideProps {
-  counts: ReturnType<typeof useIncidentCounts>;
-  unit?: string;
-  onUnit: (unit: string | undefined) => void;
-}
-
-function Aside({ counts, unit, onUnit }: AsideProps) {
-  if (counts.error && !counts.data) {
-    return (
-      <div className="panel">
-        <Failure error={counts.error} onRetry={() => counts.refetch()} />
-      </div>
-    );
-  }
-  if (!counts.data) {
-    return <Skeleton active title={false} paragraph={{ rows: 6 }} />;
-  }
+  const isStale = error || (data && data.fresh.level !== "normal");
   return (
     <>
-      <section className="panel panel-pad stack" aria-labelledby="ops-trend">
-        <h2 id="ops-trend">近 {counts.data.trend.length} 天</h2>
-        <Suspense fallback={<Skeleton active title={false} paragraph={{ rows: 3 }} />}>
-          <TrendChart days={counts.data.trend} />
-        </Suspense>
-      </section>
-      <section className="panel panel-pad stack" aria-labelledby="ops-units">
-        <h2 id="ops-units">按单位</h2>
-        <Units counts={counts.data} unit={unit} onUnit={onUnit} />
-      </section>
+      <span className={isStale ? "ops-late" : undefined} role="status">
+        {error ? "检测情况加载失败" : data?.fresh.text}
+      </span>
+      {useOperates() && (
+        <Button
+          type="link"
+          size="small"
+          icon={<ReloadOutlined aria-hidden />}
+          loading={sweep.isPending}
+          onClick={check}
+        >
+          立即检测
+        </Button>
+      )}
     </>
   );
 }
 
-function Units({ counts, unit, onUnit }: { counts: IncidentCounts } & Omit<AsideProps, "counts">) {
-  if (counts.units.length === 0) {
-    return <p className="muted">暂无未解决的卡点。</p>;
-  }
+/** The way to the diagram and back, and the menu of what is rarely needed. */
+function More() {
+  const [search] = useFilters();
+  const navigate = useNavigate();
+  const [dialog, setDialog] = useState<"batches" | "views">();
+  const close = () => setDialog(undefined);
+  const items = [
+    { key: "resolved", label: "已解决的卡点", onClick: () => navigate("/ops?state=resolved") },
+    { key: "batches", label: "批量处置记录", onClick: () => setDialog("batches") },
+    { key: "views", label: "保存的视图", onClick: () => setDialog("views") },
+  ];
+  const kind = search.get("pile")?.split("/")[0] ?? "admission";
   return (
-    <ul className="ops-units">
-      {counts.units.map((u) => (
-        <li key={u.unit}>
-          {u.unit ? (
-            <Button
-              type="link"
-              size="small"
-              aria-pressed={unit === u.unit}
-              onClick={() => onUnit(unit === u.unit ? undefined : u.unit)}
-            >
-              {u.name || u.unit}
-            </Button>
-          ) : (
-            <span>系统运行</span>
-          )}
-          <span className="num">{u.rows} 个问题</span>
-        </li>
-      ))}
-    </ul>
+    <>
+      {search.has("flow") ? <Link to="/ops">返回列表</Link> : <Link to={`/ops?flow=${kind}`}>各环节在办件</Link>}
+      <Dropdown menu={{ items }} trigger={["click"]}>
+        <Button type="link" size="small" icon={<DownOutlined aria-hidden />} iconPlacement="end">
+          更多
+        </Button>
+      </Dropdown>
+      {dialog === "batches" && <BatchList onClose={close} />}
+      {dialog === "views" && <Views query={search.toString()} onClose={close} />}
+    </>
   );
 }

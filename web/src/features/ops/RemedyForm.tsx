@@ -7,7 +7,7 @@ import { useMe } from "../../app/session";
 import { ActionFields } from "../act/ActionFields";
 import { defaultInput } from "../act/actions";
 import { useRemedy } from "./api";
-import { missingInOrder, type OrderInput } from "./remedies";
+import { defaultReasons, missingInOrder, type OrderInput } from "./remedies";
 import "../act/act.css";
 
 interface Props {
@@ -17,12 +17,6 @@ interface Props {
   onCancel: () => void;
   onDone: (result: RemedyResult) => void;
 }
-
-/** The reasons that are filled in beforehand, for remedies that only tell somebody. */
-const defaultReasons: Partial<Record<Remedy["remedy"], string>> = {
-  urge: "请尽快办理。",
-  escalate: "该事项长期未办理，请予督促。",
-};
 
 /**
  * The form for an operator's action on blocked cases (a remedy): a required reason, and any other input that it needs.

@@ -10,15 +10,11 @@ import { fullUrl } from "../../lib/base";
 import { useDeleteView, useSaveView, useViews } from "./api";
 
 /** Saves filters under a name on the server. Colleagues can open such a view by its link. */
-export function Views({ query }: { query: string }) {
-  const [open, setOpen] = useState(false);
+export function Views({ query, onClose }: { query: string; onClose: () => void }) {
   return (
-    <>
-      <Button onClick={() => setOpen(true)}>视图</Button>
-      <Modal open={open} onCancel={() => setOpen(false)} title="保存的视图" footer={null} destroyOnHidden>
-        <ViewList query={query} onClose={() => setOpen(false)} />
-      </Modal>
-    </>
+    <Modal open onCancel={onClose} title="保存的视图" footer={null}>
+      <ViewList query={query} onClose={onClose} />
+    </Modal>
   );
 }
 

@@ -8,7 +8,7 @@ export function WorkplacePanel() {
     queryFn: () => data(api.GET("/api/v1/workplace")),
     refetchInterval: 30_000,
   }).data;
-  return app?.title ? (
+  return app?.title && (app.quota > 0 || app.calls > 0 || app.troubles.length > 0) ? (
     <section className="panel panel-pad stack" aria-labelledby="health-workplace">
       <h2 id="health-workplace">{app.title}</h2>
       {(app.quota > 0 || app.calls > 0) && (
@@ -20,9 +20,6 @@ export function WorkplacePanel() {
       {app.troubles.map((text) => (
         <p key={text}>{text}。</p>
       ))}
-      {app.troubles.length === 0 && (
-        <p className="muted">近期调用未发现问题。个别人员的未送达记录请在运行监控中查看。</p>
-      )}
     </section>
   ) : null;
 }

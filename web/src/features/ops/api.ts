@@ -1,9 +1,9 @@
-import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
+import { keepPreviousData, useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { api, data, once } from "../../api/client";
 import { ApiError } from "../../api/errors";
 import { keys } from "../../api/keys";
 import { fetchAllPages } from "../../api/pages";
-import type { Filter, Incident, Remedy, RemedyOrder } from "../../api/types";
+import type { Incident, Remedy, RemedyOrder } from "../../api/types";
 import { useIdempotencyKey } from "../../api/useIdempotencyKey";
 import { useWrite, useWriteOrStay } from "../../api/useWrite";
 import { useMe } from "../../app/session";
@@ -12,17 +12,16 @@ import { useRead } from "../../components/useRead";
 import { compact } from "../../lib/filters";
 import { newKey } from "../../lib/ids";
 import type { OrderInput } from "./remedies";
+import type { MonitorFilter } from "./rows";
 
-export type IncidentFilter = Filter<"incidents">;
-
-export function useIncidents(filter: IncidentFilter) {
-  return usePages(keys.incidents(filter), (after) =>
-    data(api.GET("/api/v1/incidents", { params: { query: { ...filter, ...compact({ after }), limit: 50 } } })),
-  );
-}
-
-export function useIncidentCounts() {
-  return useRead(keys.incidentCounts, () => api.GET("/api/v1/incidents/counts"));
+/** Loads the table. Reminders and answers change it without an incident changing, so it is also read regularly. */
+export function useMonitor(filter: MonitorFilter) {
+  return useQuery({
+    queryKey: keys.incidents(filter),
+    queryFn: () => data(api.GET("/api/v1/ops/rows", { params: { query: filter } })),
+    placeholderData: keepPreviousData,
+    refetchInterval: 30_000,
+  });
 }
 
 export function useRuns() {

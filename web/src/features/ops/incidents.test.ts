@@ -1,20 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { byKind, formatDuration, formatState } from "./incidents";
-
-describe("byKind", () => {
-  it("keeps the order of the list and joins a kind that goes on on the next page", () => {
-    const row = (id: string, kind: "code" | "overdue") => ({
-      id,
-      kind,
-      kind_title: kind === "code" ? "程序出错" : "超期未办",
-    });
-    const groups = byKind([row("1", "code"), row("2", "overdue"), row("3", "overdue")]);
-    expect(groups.map((g) => [g.title, g.rows.map((r) => r.id)])).toEqual([
-      ["程序出错", ["1"]],
-      ["超期未办", ["2", "3"]],
-    ]);
-  });
-});
+import { formatDuration, formatState } from "./incidents";
 
 describe("stateWords", () => {
   it("names who has it, and how it ended", () => {

@@ -7,6 +7,12 @@ import { missingIn } from "../act/missing";
 /** What an operator fills in. */
 export type OrderInput = Omit<RemedyOrder, "remedy" | "version">;
 
+/** The reasons that are filled in beforehand, for remedies that only tell somebody. */
+export const defaultReasons: Partial<Record<Remedy["remedy"], string>> = {
+  urge: "请尽快办理。",
+  escalate: "该事项长期未办理，请予督促。",
+};
+
 /** Why a remedy cannot be used; undefined when it can. */
 export function whyNot(remedy: Remedy): string | undefined {
   return remedy.allowed ? undefined : remedy.why_not || "当前无法执行该处置。";

@@ -1,15 +1,14 @@
-import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
+import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { Alert, App, Button, Input, Table, type TableColumnsType } from "antd";
 import { useState } from "react";
-import { api, data, once } from "../../api/client";
+import { api, once } from "../../api/client";
 import { errorMessage } from "../../api/errors";
 import { keys } from "../../api/keys";
 import type { AccountCheck } from "../../api/types";
-import { useMe } from "../../app/session";
+import { EmptyState, Loaded } from "../../components/Loaded";
 import { SearchField } from "../../components/SearchField";
+import { useRead } from "../../components/useRead";
 import { moment } from "../../lib/dates";
-
-const officers = ["admin", "operator", "auditor"];
 
 const columns: TableColumnsType<AccountCheck> = [
   {
@@ -37,39 +36,23 @@ const columns: TableColumnsType<AccountCheck> = [
  * them with their owners.
  */
 export function AccountChecks() {
-  const [open, setOpen] = useState(false);
-  const query = useQuery({
-    queryKey: [...keys.users(""), "checks"],
-    queryFn: () => data(api.GET("/api/v1/account-checks")),
-    enabled: useMe().posts.some((p) => officers.includes(p.role)),
-  });
-  if (query.error) {
-    return <Alert type="warning" showIcon title={`待核实账号加载失败：${errorMessage(query.error)}`} />;
-  }
-  if (!query.data?.accounts.length) {
-    return null;
-  }
-  const { accounts, days } = query.data;
+  const query = useRead([...keys.users(""), "checks"], () => api.GET("/api/v1/account-checks"));
   return (
-    <section className="panel panel-pad stack" aria-labelledby="ops-checks">
-      <div className="row">
-        <h2 id="ops-checks" className="grow">
-          身份核实 <span className="count">{accounts.length} 个账号</span>
-        </h2>
-        <Button aria-expanded={open} onClick={() => setOpen(!open)}>
-          {open ? "收起名单" : "查看名单"}
-        </Button>
-      </div>
-      {open && (
-        <>
-          <p className="muted">
-            多个账号由同一人新建或重置时，视为同一人在使用，不得共同计票、会签、复核。请向账号持有人核实：当前密码由其自行设置且可正常登录。如未核实，持有人修改密码满{" "}
-            {days} 天后自动解除限制。
-          </p>
-          <Verify accounts={accounts} />
-        </>
-      )}
-    </section>
+    <Loaded query={query}>
+      {({ accounts, days }) =>
+        accounts.length === 0 ? (
+          <EmptyState title="暂无待核实的账号" hint="管理员新建账号或重置密码后，该账号将在此列出。" />
+        ) : (
+          <div className="panel-pad stack">
+            <p className="muted">
+              多个账号由同一人新建或重置时，视为同一人在使用，不得共同计票、会签、复核。如未核实，持有人修改密码满{" "}
+              {days} 天后自动解除限制。
+            </p>
+            <Verify accounts={accounts} />
+          </div>
+        )
+      }
+    </Loaded>
   );
 }
 

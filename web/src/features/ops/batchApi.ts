@@ -11,7 +11,7 @@ import { compact } from "../../lib/filters";
 // Queries and mutations for batches. A batch applies one operator action (a remedy) to many cases, after a dry run.
 
 /** The polling intervals, for a running batch and for one that somebody else may confirm, start or resume. */
-const often = 1_500;
+const often = 500;
 const seldom = 10_000;
 
 export function useBatches() {
@@ -20,8 +20,9 @@ export function useBatches() {
   );
 }
 
-export function useBatch(id: string) {
+export function useBatch(id = "") {
   return useQuery({
+    enabled: id !== "",
     queryKey: keys.batch(id),
     queryFn: () => data(api.GET("/api/v1/batches/{id}", { params: { path: { id } } })),
     refetchInterval: (query) => {
@@ -31,7 +32,7 @@ export function useBatch(id: string) {
   });
 }
 
-/** Loads the cases of a batch, and reloads them when its counts change. */
+/** Loads the cases of a batch, and reloads them and the operators' table when its counts change. */
 export function useBatchItems(batch: Batch, state?: BatchItem["state"]) {
   const client = useQueryClient();
   const { id } = batch;
@@ -41,6 +42,7 @@ export function useBatchItems(batch: Batch, state?: BatchItem["state"]) {
     if (last.current !== sum) {
       last.current = sum;
       client.invalidateQueries({ queryKey: keys.batch(id, "items") });
+      client.invalidateQueries({ queryKey: keys.incidents() });
     }
   }, [client, id, sum]);
   return usePages(keys.batch(id, "items", state ?? "all"), (after) =>
@@ -53,8 +55,9 @@ export function useBatchItems(batch: Batch, state?: BatchItem["state"]) {
 }
 
 /** Loads the remedies that a batch can apply: those for a kind of incident, or else those for any case. */
-export function useBatchRemedies(kind?: IncidentKind) {
+export function useBatchRemedies(kind: IncidentKind | undefined, enabled: boolean) {
   return useQuery({
+    enabled,
     queryKey: keys.batchRemedies(kind),
     queryFn: () => data(api.GET("/api/v1/batches/remedies", { params: { query: compact({ kind }) } })),
     staleTime: Number.POSITIVE_INFINITY,

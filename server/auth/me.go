@@ -128,12 +128,9 @@ func (s *Service) menuOfRole(role procedure.Role, district string, unused []stri
 		}
 	}
 
-	menu = append(menu, "lists", "notices", "deadlines", "registers")
+	menu = append(menu, "lists", "notices", "registers")
 	if slices.Contains(access.Watchers, role) {
 		menu = append(menu, "ops")
-	}
-	if slices.Contains(access.Heads, role) || slices.Contains(access.DistrictRoles, role) {
-		menu = append(menu, "stats")
 	}
 	if usesBurdenLedger(role) {
 		menu = append(menu, "burden")

@@ -29,7 +29,7 @@ type Me struct {
 	Active     record.Post   `json:"active" doc:"the post in which the session acts"`
 	Represents []Represented `json:"represents" doc:"the people for whom the session may act (代理)"`
 	May        MeRights      `json:"may" doc:"the session's rights beyond its tasks and cases"`
-	Menu       []string      `json:"menu" enum:"desk,overview,launch,cases,meeting,votes,elections,contracts,lists,notices,deadlines,registers,ops,stats,burden,indicators,definitions,admin" doc:"the entries of the console's menu that the session may open"`
+	Menu       []string      `json:"menu" enum:"desk,overview,launch,cases,meeting,votes,elections,contracts,lists,notices,registers,ops,burden,indicators,definitions,admin" doc:"the entries of the console's menu that the session may open"`
 	First      string        `json:"first,omitempty" enum:"password,factor" doc:"the step that has to be taken before anything else: every other route refuses"`
 	Demo       bool          `json:"demo" doc:"whether the server is a demo"`
 	Now        time.Time     `json:"now" doc:"the present case time, which in a demo differs from real time"`

@@ -1,9 +1,10 @@
-// Package reporting has the routes that aggregate cases: the deadline board, the performance report, registers and
-// indicators.
+// Package reporting has the routes that aggregate cases: the leader's page, the deadline board, the performance report,
+// registers and indicators.
 package reporting
 
 import (
 	"context"
+	"time"
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
@@ -54,6 +55,13 @@ type Reader interface {
 		ctx context.Context, scope record.Scope, filter record.CaseFilter, ways ...record.Alteration,
 	) (map[record.Alteration]int, error)
 	WarnedPayments(ctx context.Context, scope record.Scope, filter record.CaseFilter) ([]record.WarnedPayment, error)
+	Cases(ctx context.Context, scope record.Scope, f record.CaseFilter) (record.Page[record.Case], error)
+	Tally(ctx context.Context, scope record.Scope, f record.CaseFilter, parts []record.Part) (record.Tally, error)
+	LateWork(ctx context.Context, scope record.Scope, now time.Time) ([]record.LateWork, error)
+	LateSpans(
+		ctx context.Context, scope record.Scope, area string, first calendar.Date, now time.Time,
+	) ([]record.LateSpan, error)
+	ComingCases(ctx context.Context, scope record.Scope, area string, now time.Time) ([]record.ComingCase, error)
 	Overview(ctx context.Context, scope record.Scope, f record.OverviewFilter) (record.Overview, error)
 	DueBoard(ctx context.Context, scope record.Scope, f record.DueFilter) ([]record.DueCell, error)
 	DueTasks(ctx context.Context, scope record.Scope, f record.DueFilter) (record.Page[record.Task], error)

@@ -21,7 +21,7 @@ type overviewInput struct {
 	Area string `query:"area" maxLength:"32" doc:"the code of a unit; it selects the cases that this unit, or one below it, has filed or ever held; empty: all that the session sees"`
 }
 
-// OverviewView is the leader's page (总览). Every number but LateTasks counts cases.
+// OverviewView counts the open cases of an area. Every number but LateTasks counts cases.
 type OverviewView struct {
 	Now     time.Time           `json:"now"`
 	Name    string              `json:"name" doc:"the name of the area"`
@@ -94,9 +94,9 @@ func (c *OverviewCounts) add(n record.CaseCount) {
 func (s *Service) getOverview(ctx context.Context, in *overviewInput) (*rest.Reply[OverviewView], error) {
 	scope := access.From(ctx).Scope
 	units := access.From(ctx).Units()
-	covered := coveredUnits(scope, units, in.Area)
-	if _, ok := covered[in.Area]; in.Area != "" && !ok {
-		return nil, procedure.Errorf(procedure.NotFound, "overview.area", "未找到该单位，或该单位不在您的查看范围内。")
+	covered, err := unitsOfArea(scope, units, in.Area)
+	if err != nil {
+		return nil, err
 	}
 
 	v := OverviewView{Now: s.Clock.Now()}
@@ -145,6 +145,15 @@ func (s *Service) getOverview(ctx context.Context, in *overviewInput) (*rest.Rep
 
 	v.Topics, v.Others = s.groupByTopic(o)
 	return rest.Answer(v), nil
+}
+
+// unitsOfArea is coveredUnits, and refuses an area that the scope does not cover.
+func unitsOfArea(scope record.Scope, units map[string]record.Unit, area string) (map[string]record.Unit, error) {
+	covered := coveredUnits(scope, units, area)
+	if _, ok := covered[area]; area != "" && !ok {
+		return nil, procedure.Errorf(procedure.NotFound, "overview.area", "未找到该单位，或该单位不在您的查看范围内。")
+	}
+	return covered, nil
 }
 
 // coveredUnits returns the units all of whose cases a scope sees, within an area if one is named.

@@ -7,11 +7,15 @@ import (
 
 func (s *Service) routes() []rest.Route {
 	return []rest.Route{
-		// The overview is not limited to certain roles. That would narrow what it counts, and its numbers would no
+		// The counts are not limited to certain roles. That would narrow what they count, and the numbers would no
 		// longer match the case lists that they link to.
-		rest.Get("/overview", "overview", access.Sees, "总览", rest.Bind(s.getOverview)).
+		rest.Get("/briefing", "briefing", access.Sees, "总览", rest.Bind(s.getBriefing)).
+			Described("各数值均为办件数，等于 GET /cases 按 held_by=own 和相应的 area、kind、focus、late_on、on_time 及期间列出的行数。"),
+		rest.Get("/briefing.docx", "briefingFile", access.Sees, "下载办理情况简报", rest.Bind(s.exportBriefing)).
+			Described("内容与总览相同，另列出当前超期的办件。导出记入操作日志。"),
+		rest.Get("/overview", "overview", access.Sees, "在办办件统计", rest.Bind(s.getOverview)).
 			Described("除 late_tasks 外，各数值均为办件数，等于 GET /cases 按相同的 area、kind、segment、focus 加上 held_by=own 列出的行数。" +
-				"超期、受阻和到期只计本岗位监督的单位承办的待办。不含任何个人的统计数据。"),
+				"超期、卡点和到期只计本岗位监督的单位承办的待办。不含任何个人的统计数据。"),
 		rest.Get("/board/deadlines", "dueBoard", access.Sees, "期限看板", rest.Bind(s.getDeadlineBoard)).
 			Described("仅列出本岗位监督的单位。每项待办仅归入一列：具体日期，或 overdue、later、paused、undated。已挂起办件的待办归入 paused。off 表示非工作日。"),
 		rest.Get("/board/deadlines/tasks", "dueTasks", access.Sees, "期限看板待办明细", rest.Bind(s.listDueTasks)),

@@ -713,6 +713,8 @@ func registerSamples() map[string]sample {
 
 func reportSamples() map[string]sample {
 	return map[string]sample{
+		"briefing":        {path: "/briefing", by: "street"},
+		"briefingFile":    {path: "/briefing.docx", by: "street"},
 		"overview":        {path: "/overview", by: "street"},
 		"casesXLSX":       {path: "/cases.xlsx", by: "street"},
 		"dueTasksXLSX":    {path: "/board/deadlines.xlsx", by: "street"},

@@ -28,6 +28,7 @@ import (
 	"gongzhi/internal/domain/document"
 	"gongzhi/internal/domain/document/docx"
 	"gongzhi/internal/domain/noticedoc"
+	"gongzhi/server/reporting"
 )
 
 var chosen = flag.String("papers", "", "print only the papers whose names match this expression")
@@ -49,6 +50,7 @@ func builtinKinds() []document.Kind {
 			noticedoc.Kind(nil),
 			noticedoc.ListKind(),
 			complaints.Answers(),
+			reporting.BriefingKind(),
 		},
 		admissionpapers.Source{}.Kinds(),
 		electionpapers.Kinds(electionpapers.Source{}),

@@ -105,18 +105,13 @@ describe("a district at work", () => {
     await seen(page, "district-print");
   });
 
-  visit("shows where cases stand and the course of the months; a column filters, by keyboard", async (page) => {
+  visit("shows where cases stand; a column filters, by keyboard", async (page) => {
     await enter(page, "office.qian", "/cases?kind=admission");
     const column = page.locator(".columns button", { hasText: "超期" }).first();
     const n = Number((await column.innerText()).match(/(\d+) 件/)[1]);
     await column.press("Enter");
     await page.waitForFunction((rows) => document.querySelectorAll(".only-wide .ant-table-row").length === rows, n);
     await seen(page, "district-standing");
-    await go(page, "/reports?kind=admission");
-    await page.locator(".columns button", { hasText: /^5月[1-9]/ }).waitFor();
-    await seen(page, "district-months");
-    await page.locator(".columns button", { hasText: "5月" }).press("Enter");
-    await page.waitForURL(/from=2026-05-01&to=2026-05-31/);
   });
 
   visit("says what follows when one body answers on the 20th, and changes nothing", async (page) => {

@@ -299,8 +299,11 @@ describe("a district's first day", { concurrency: 1 }, () => {
     await decide(page, election, "公布审计结果", () => page.locator("#opinion").fill("审计没有发现问题。"));
 
     await enter(page, await signedIn(noticesFor("东湖街道 胡明")[0]), "/");
-    await page.getByRole("heading", { name: "总览：东湖街道" }).waitFor();
-    await page.locator(".page-head").getByRole("link", { name: "在办 4" }).click();
+    await page
+      .locator(".page-head")
+      .getByText(/^东湖街道，/)
+      .waitFor();
+    await page.getByRole("region", { name: "各事项" }).getByRole("link", { name: "合计在办 4" }).click();
     await page.locator(".only-wide .ant-table-row", { hasText: election }).waitFor();
   });
 

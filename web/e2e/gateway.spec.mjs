@@ -88,7 +88,7 @@ for (const [strips, code] of [
         (await context.cookies()).map((c) => [c.name, c.path]),
         [["__Secure-gongzhi", `${base}/`]],
       );
-      for (const path of ["/cases", "/reports", "/definitions", "/admin/rules", "/admin/staff"]) {
+      for (const path of ["/cases", "/overview", "/definitions", "/admin/rules", "/admin/staff"]) {
         await open(page, path, "main .panel");
       }
       const download = page.waitForEvent("download");

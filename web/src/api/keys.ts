@@ -55,7 +55,6 @@ export const keys = {
   incidentRuns: ["incidents", "runs"] as const,
   remedies: ["incidents", "remedies"] as const,
   systemHealth: ["system-health"] as const,
-  board: (filter: unknown) => ["board", filter] as const,
   performance: (filter: unknown) => ["performance", filter] as const,
   payments: (...part: unknown[]) => ["payments", ...part] as const,
   registers: (...part: unknown[]) => ["registers", ...part] as const,

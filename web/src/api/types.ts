@@ -160,19 +160,10 @@ export type Run = S["RunView"];
 export type SavedView = S["OpsView"];
 
 // Reports.
-export type Overview = S["OverviewView"];
-export type DueBoard = S["DueBoardView"];
-export type DueCell = S["DueCell"];
+export type Briefing = S["BriefingView"];
+export type BriefingRow = S["BriefingRow"];
 export type DuePost = S["DuePost"];
-export type DueTask = S["DueTask"];
-export type DueUnit = S["DueUnit"];
-export type Figures = S["Figures"];
-export type KindFigures = S["KindFigures"];
-export type MonthFigures = S["MonthFigures"];
 export type Performance = S["PerformanceView"];
-export type StageFigures = S["StageFigures"];
-export type UnitFigures = S["UnitFigures"];
-export type WaitFigures = S["WaitFigures"];
 
 export type FormData = Record<string, unknown>;
 

@@ -15,10 +15,8 @@ const everything = user([
   "contracts",
   "lists",
   "notices",
-  "deadlines",
   "registers",
   "ops",
-  "stats",
   "burden",
   "indicators",
   "definitions",
@@ -30,9 +28,9 @@ it("has seven entries for a user who may open everything", () => {
 });
 
 it("shows an entry with those of its views that the user has", () => {
-  expect(pages(user(["cases", "contracts", "deadlines", "definitions"]))).toEqual({
+  expect(pages(user(["cases", "contracts", "burden", "definitions"]))).toEqual({
     办件: ["/cases", "/contracts"],
-    统计: ["/deadlines"],
+    统计: ["/burden"],
     管理: ["/definitions"],
   });
 });
@@ -53,7 +51,7 @@ it.each([
   ["/polls/XW-BJ-2026-001", "办件", undefined],
   ["/suppliers", "办件", "合同"],
   ["/registers", "清单和台账", "台账"],
-  ["/reports", "统计", "效能报表"],
+  ["/overview", "统计", "总览"],
   ["/burden", "统计", "减负台账"],
   ["/definitions", "管理", "事项设计"],
   ["/admin/templates", "管理", "通知"],
@@ -65,7 +63,7 @@ it.each([
 });
 
 it("closes the pages that a role has not, and no other", () => {
-  const paths = ["/ops", "/ops/health", "/admin/users", "/polls/XW-BJ-2026-001", "/reports", "/desk"];
+  const paths = ["/ops", "/ops/health", "/admin/users", "/polls/XW-BJ-2026-001", "/burden", "/desk"];
   const closed = (me: Me) => paths.filter((p) => isForbidden(me, p));
   expect(closed(user(["desk", "cases"]))).toEqual(["/ops", "/ops/health", "/admin/users"]);
   expect(closed(user(["desk", "cases", "ops", "definitions"]))).toEqual(["/admin/users"]);

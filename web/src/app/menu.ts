@@ -86,8 +86,6 @@ const entries: MenuEntry[] = [
     Icon: BarChartOutlined,
     views: [
       { key: "overview", to: "/overview", label: "总览" },
-      { key: "deadlines", to: "/deadlines", label: "期限看板" },
-      { key: "stats", to: "/reports", label: "效能报表" },
       { key: "burden", to: "/burden", label: "减负台账" },
       { key: "indicators", to: "/indicators", label: "指标" },
     ],

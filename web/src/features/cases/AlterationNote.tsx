@@ -5,5 +5,5 @@ export function AlterationNote({ altered }: { altered?: keyof typeof alterationT
   if (altered !== "warned_payment") {
     return null;
   }
-  return <p className="muted">未关联办件的合同不在此列，其付款疑点请在「效能报表」中查看。</p>;
+  return <p className="muted">未关联办件的合同不在此列，其付款疑点请在「总览」中查看。</p>;
 }

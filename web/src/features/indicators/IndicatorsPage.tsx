@@ -11,9 +11,9 @@ import { useUnits } from "../../components/useUnits";
 import { compact } from "../../lib/filters";
 import { tags } from "../../lib/names";
 import { unitTitle } from "../../lib/units";
-import { PeriodSelect } from "../reports/PeriodSelect";
 import { type Scored, type Scores, useScores } from "./api";
 import { fraction, noDataReason, points, summary, target, targetAsSet } from "./format";
+import { PeriodSelect } from "./PeriodSelect";
 import { SourceDrawer } from "./SourceDrawer";
 import "./indicators.css";
 
@@ -54,6 +54,7 @@ export function Component() {
             {of.systems.map((system) => (
               <SystemScores key={system.title} of={system} onOpen={(indicator) => set({ indicator })} />
             ))}
+            <Formulas of={of} />
             {open && <SourceDrawer scores={of} of={open} onClose={() => set({ indicator: undefined })} />}
           </>
         )}
@@ -87,6 +88,23 @@ function Filters({ of, set }: { of: Scores; set: ReturnType<typeof useFilters>[1
   );
 }
 
+function Formulas({ of }: { of: Scores }) {
+  return (
+    <details>
+      <summary>各项指标的算式</summary>
+      <ul className="muted">
+        {of.systems
+          .flatMap((system) => system.indicators)
+          .map((i) => (
+            <li key={i.title}>
+              {i.title}：{i.from}
+            </li>
+          ))}
+      </ul>
+    </details>
+  );
+}
+
 function SystemScores({ of, onOpen }: { of: Scores["systems"][number]; onOpen: (title: string) => void }) {
   return (
     <section className="panel indicator-system" aria-label={of.title}>
@@ -96,7 +114,7 @@ function SystemScores({ of, onOpen }: { of: Scores["systems"][number]; onOpen: (
           {of.sum.of > 0 ? `${points(of.sum.tenths)} / ${of.sum.of} 分` : "暂无数据"}
         </span>
       </h2>
-      <PlainTable className="plain-table num" titles={["指标和来源", "实际", "目标", "得分"]}>
+      <PlainTable className="plain-table num" titles={["指标", "实际", "目标", "得分"]}>
         {of.indicators.map((i) => (
           <Line key={i.title} of={i} onOpen={() => onOpen(i.title)} />
         ))}
@@ -111,7 +129,6 @@ function Line({ of: i, onOpen }: { of: Scored; onOpen: () => void }) {
     <tr>
       <th scope="row">
         <strong>{i.title}</strong>
-        <span className="indicator-sub">{i.from}</span>
       </th>
       <td data-title="实际">
         {counted ? (

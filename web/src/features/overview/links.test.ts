@@ -1,15 +1,26 @@
 import { expect, it } from "vitest";
-import { listLink } from "./links";
+import type { Briefing } from "../../api/types";
+import { type Counted, listLink } from "./links";
 
-it("lists open cases unless a focus says which", () => {
-  expect(listLink({ area: undefined })).toBe("/cases?open=true");
-  expect(listLink({ area: "XW-01", kind: "consent", segment: "a&b" })).toBe(
-    "/cases?open=true&area=XW-01&kind=consent&segment=a%26b",
-  );
-  expect(listLink({ kind: "consent", focus: "ended" })).toBe("/cases?kind=consent&focus=ended");
-});
+const briefing = {
+  today: "2026-09-17",
+  period: { days: { from: "2026-09-01", to: "2026-09-17" }, previous: { from: "2026-08-01", to: "2026-08-17" } },
+} as Briefing;
 
-it("lists only the work of the units that a number counts", () => {
-  expect(listLink({ area: "XW-01", focus: "late" })).toBe("/cases?area=XW-01&focus=late&held_by=own");
-  expect(listLink({ held_by: "departments", focus: "stuck" })).toBe("/cases?held_by=departments&focus=stuck");
+it.each<[Counted, string]>([
+  [{ measure: "late" }, "focus=late&held_by=own&area=XW"],
+  [
+    { measure: "late", previous: true, row: { kind: "admission" } },
+    "late_on=2026-08-17&held_by=own&area=XW&kind=admission",
+  ],
+  [{ measure: "open" }, "open=true&area=XW"],
+  [{ measure: "open", row: { unit: "XW-01" } }, "focus=awaited&held_by=own&area=XW-01"],
+  [
+    { measure: "closed", row: { unit: "XW", itself: true } },
+    "closed_from=2026-09-01&closed_to=2026-09-17&held_by=itself&area=XW",
+  ],
+  [{ measure: "onTime" }, "closed_from=2026-09-01&closed_to=2026-09-17&on_time=true&held_by=own&area=XW"],
+  [{ measure: "started", previous: true }, "started_from=2026-08-01&started_to=2026-08-17&area=XW"],
+])("opens the cases of %j", (counted, query) => {
+  expect(listLink(briefing, "XW", counted)).toBe(`/cases?${query}`);
 });

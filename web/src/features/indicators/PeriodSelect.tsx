@@ -1,9 +1,9 @@
 import { Select } from "antd";
 import { useToday } from "../../app/now";
-import { periods } from "./figures";
+import { periods } from "./periods";
 
 interface Props {
-  /** Both days (2026-07-01) or both months (2026-07). What is chosen is written in the same way. */
+  /** The first and the last month, such as 2026-07. */
   from: string;
   to: string;
   onChange: (period: { from?: string; to?: string }) => void;
@@ -12,7 +12,7 @@ interface Props {
 /** Chooses a year, a quarter or a month. Any other period in the address is offered too. */
 export function PeriodSelect({ from, to, onChange }: Props) {
   const value = `${from}/${to}`;
-  const groups = periods(useToday(), from.length);
+  const groups = periods(useToday());
   const known = groups.some((g) => g.options.some((o) => o.value === value));
   const other = { label: "其他", options: [{ value, label: `${from} 至 ${to}` }] };
   return (

@@ -14,7 +14,7 @@ export function WarnedPayments({ of: payments = [] }: { of: Performance["warned_
     <section aria-label="有疑点的付款">
       <p>
         有疑点的付款共 {payments.length} 条
-        {payments.length > mostShown && `，此处显示最近的 ${mostShown} 条，全部记录请导出 Excel 查看`}：
+        {payments.length > mostShown && `，此处显示最近的 ${mostShown} 条，全部记录请导出效能报表查看`}：
       </p>
       <ul>
         {latest.map((p) => (

@@ -71,10 +71,13 @@ type reader struct {
 	*sim.Actor
 	w             *sim.World
 	seesDistrict  bool
+	watches       bool     // has the monitor
 	districtKinds []string // the procedures that he sees in the whole district
 }
 
 func listReaders(w *sim.World) map[string]reader {
+	w.Admin.Post("/post-types", sim.Object{"title": "主要领导", "level": procedure.Street, "duties": []string{}}).Must()
+
 	return map[string]reader{
 		"the bureau's clerk":      {w: w, Actor: w.Actor(sim.StatisticsBureau, procedure.DepartmentClerk)},
 		"the bureau's head":       {w: w, Actor: w.Actor(sim.StatisticsBureau, procedure.DepartmentHead)},
@@ -85,9 +88,11 @@ func listReaders(w *sim.World) map[string]reader {
 			Actor:        w.Actor(sim.GovernmentOffice, procedure.GovernmentOffice),
 			seesDistrict: true,
 		},
-		"a reviewing bureau": {w: w, Actor: w.Actor(sim.FinanceBureau, procedure.AdmissionMember)},
-		"a director":         {w: w, Actor: w.Actor("0101", procedure.CommunityDirector)},
-		"the auditor":        {w: w, Actor: w.Auditor, seesDistrict: true},
+		"a reviewing bureau":  {w: w, Actor: w.Actor(sim.FinanceBureau, procedure.AdmissionMember)},
+		"a director":          {w: w, Actor: w.Actor("0101", procedure.CommunityDirector)},
+		"the auditor":         {w: w, Actor: w.Auditor, seesDistrict: true, watches: true},
+		"the operator":        {w: w, Actor: w.Operator, seesDistrict: true, watches: true},
+		"a street's top post": {w: w, Actor: w.Actor(w.StreetOf("0201"), "own.street.主要领导")},
 		"the office's clerk": {
 			w:            w,
 			Actor:        w.Actor(sim.SocialWorkOffice, procedure.AdmissionOffice),

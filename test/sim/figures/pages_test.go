@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"gongzhi/calendar"
 	"gongzhi/internal/record"
 	"gongzhi/server/reporting"
 )
@@ -27,6 +28,13 @@ type page struct {
 
 func listPages() []page {
 	return []page{
+		{
+			name:     "briefing",
+			path:     "/briefing",
+			response: reflect.TypeFor[reporting.BriefingView](),
+			recount:  recount.briefing,
+			export:   readLateCases,
+		},
 		{
 			name:     "overview",
 			path:     "/overview",
@@ -113,7 +121,7 @@ func numericFieldsOf(t reflect.Type, path string) (fields []string) {
 		return []string{path}
 	case kind == reflect.Slice, kind == reflect.Pointer, kind == reflect.Map:
 		return numericFieldsOf(t.Elem(), path)
-	case kind != reflect.Struct:
+	case kind != reflect.Struct, t == reflect.TypeFor[calendar.Date]():
 		return nil
 	}
 
@@ -159,7 +167,7 @@ func (s shownPage) collect(path string, value any) {
 	case []any:
 		for _, item := range value {
 			row, _ := item.(map[string]any)
-			key := textOf(row, "unit", "stage", "kind", "segment", "month", "column", "court", "how", "focus")
+			key := textOf(row, "unit", "stage", "kind", "segment", "month", "column", "court", "how", "focus", "day")
 			s.collect(fmt.Sprintf("%s[%s]", path, key), item)
 		}
 	}

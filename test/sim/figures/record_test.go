@@ -23,7 +23,7 @@ type caseRecord struct {
 	filer                 holder
 	units                 []string // that have filed it, or got a task, a copy or a report of a delay
 	stages                []string // in the order in which they were first entered
-	closed                time.Time
+	started, closed       time.Time
 	isSuspended           bool
 	isReviewed            bool
 	tasks                 map[string]*task
@@ -79,6 +79,7 @@ func readRecord(from *sim.Case) (*caseRecord, error) {
 		number:  from.Number,
 		kind:    string(from.Case.Kind),
 		filer:   holder{Unit: filer.Unit, Role: string(filer.Role)},
+		started: from.Events[0].At,
 		units:   []string{filer.Unit},
 		tasks:   map[string]*task{},
 		unread:  map[string]holder{},

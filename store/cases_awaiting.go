@@ -38,11 +38,11 @@ func (r *Reader) OpenTasksOf(ctx context.Context, numbers []string) (tasks []rec
 func (r *Reader) TaskDeadlines(ctx context.Context, tasks []record.Task) (deadlines []record.Deadline, _ error) {
 	for some := range slices.Chunk(tasks, numbersPerQuery) {
 		numbers := db.Map(some, func(t record.Task) string { return t.Case })
-		clocks := slices.Compact(slices.Sorted(slices.Values(db.Map(some, func(t record.Task) string { return t.Clock }))))
+		clocks := db.Map(some, func(t record.Task) string { return t.Clock })
 
 		found, err := db.Gather(r.db.Read(ctx), "the deadlines of tasks", scanOfCase[record.Deadline],
 			"SELECT case_number, body FROM deadlines WHERE case_number IN ? AND id IN ?",
-			db.Padded(numbers), db.Padded(clocks))
+			db.Padded(numbers), db.Padded(slices.Compact(slices.Sorted(slices.Values(clocks)))))
 		if err := each.IgnoreBadItems(err); err != nil {
 			return nil, err
 		}

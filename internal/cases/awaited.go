@@ -132,10 +132,7 @@ func (r CaseRow) findShownTask(open []record.Task) record.Task {
 	if len(tasks) == 0 {
 		return record.Task{}
 	}
-
-	return slices.MinFunc(tasks, func(a, b record.Task) int {
-		return compareByDue(procedure.Pending{Due: a.Due}, procedure.Pending{Due: b.Due})
-	})
+	return slices.MinFunc(tasks, compareTasksByDue)
 }
 
 // isStaff reports whether a principal is an official, and not a resident, a supplier or another system.

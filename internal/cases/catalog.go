@@ -206,7 +206,7 @@ func (s *Service) runBlockingCheck(
 
 // blockedFilingError returns the refusal that lists the blocking findings of a check as field errors.
 func blockedFilingError(c procedure.Check) error {
-	p := procedure.Invalidf("case.blocked", "申请未通过校验，暂无法提交。请按提示修改。")
+	p := procedure.Invalidf("case.blocked", "申请未通过填写检查，暂无法提交。请按提示修改。")
 	for _, f := range c.Findings {
 		if !IsBlocking(f) {
 			continue

@@ -232,6 +232,7 @@ func (b *detailBuilder) addSentence(ctx context.Context) error {
 
 	b.detail.Halted = b.detail.Sentence.Text != ""
 	if !b.detail.Halted {
+		b.detail.Awaiting = b.latest.describeAwaiting(b.waits)
 		b.detail.Sentence, err = b.service.describeCase(ctx, b.latest, b.waits, b.calendar)
 	}
 	return err

@@ -35,7 +35,7 @@ func (s *Service) describeCase(
 	}
 
 	for _, t := range loaded.Tasks {
-		if !t.Unfinished() || t.Optional || t.IsSpare(loaded.Tasks) || loaded.waitsForCorrection(t) {
+		if !loaded.waitsForTask(t) {
 			continue
 		}
 
@@ -68,21 +68,7 @@ func (s *Service) describeCase(
 		}
 	}
 
-	for _, w := range waits {
-		if w.Closed == nil {
-			w = withAwaitedParty(loaded.proc, w)
-			_, begins := loaded.proc.Beginnings[w.What]
-			sit.Waits = append(sit.Waits, procedure.Waiting{
-				Wait:         w.Wait,
-				For:          w.For,
-				AwaitedParty: w.AwaitedParty,
-				Until:        w.Until,
-				Basis:        w.Basis,
-				Begins:       begins,
-			})
-		}
-	}
-
+	sit.Waits = loaded.listOpenWaits(waits)
 	if len(sit.Open) == 0 && sit.Suspended == nil && slices.ContainsFunc(waits, isOpenWaitForChild) {
 		return s.describeAwaitedChild(ctx, loaded, sit.Say(), cal)
 	}
@@ -97,6 +83,32 @@ func (s *Service) describeCase(
 	}
 	said := withWaitNotes(sit.Say(), loaded.proc, waits)
 	return loaded.withClerkNote(loaded.withLapseNote(said, now)), nil
+}
+
+// waitsForTask reports whether the case waits for the holder of t.
+func (loaded Loaded) waitsForTask(t record.Task) bool {
+	return t.Unfinished() && !t.Optional && !t.IsSpare(loaded.Tasks) && !loaded.waitsForCorrection(t)
+}
+
+// listOpenWaits converts the open ones of waits to the input of a status sentence.
+func (loaded Loaded) listOpenWaits(waits []record.Wait) (open []procedure.Waiting) {
+	for _, w := range waits {
+		if w.Closed != nil {
+			continue
+		}
+
+		w = withAwaitedParty(loaded.proc, w)
+		_, begins := loaded.proc.Beginnings[w.What]
+		open = append(open, procedure.Waiting{
+			Wait:         w.Wait,
+			For:          w.For,
+			AwaitedParty: w.AwaitedParty,
+			Until:        w.Until,
+			Basis:        w.Basis,
+			Begins:       begins,
+		})
+	}
+	return open
 }
 
 // withWaitNotes returns said, followed by what p says of the open waits: see procedure.WaitTexts.Meanwhile.

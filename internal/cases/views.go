@@ -82,6 +82,7 @@ type CaseDetail struct {
 	Procedure    ProcedureHead      `json:"procedure" doc:"the procedure that the case follows"`
 	Matter       procedure.Matter   `json:"matter" doc:"the summary of what the case is about, in one line and a few facts"`
 	Sentence     procedure.Sentence `json:"sentence" doc:"the present status of the case, as a Chinese sentence"`
+	Awaiting     Awaiting           `json:"awaiting" doc:"the tasks for which the case waits"`
 	Stages       []record.Stage     `json:"stages" doc:"the stages that the case has entered, one item for each round"`
 	Tasks        []TaskView         `json:"tasks" doc:"the tasks of the case, both open and ended"`
 	ChildTasks   []TaskRow          `json:"child_tasks,omitempty" doc:"the session's open tasks in its child cases"`

@@ -79,6 +79,7 @@ type Messages interface {
 	SaveNotifyTemplate(ctx context.Context, t notify.Template, user string, at time.Time) error
 
 	// CaseDeliveries lists the deliveries of a case. The caller checks that the case is visible.
+	NewestCaseDeliveries(ctx context.Context, number, after string, limit int) (record.Page[notify.Delivery], error)
 	CaseDeliveries(ctx context.Context, number, after string, limit int) (record.Page[notify.Delivery], error)
 	RetryDelivery(ctx context.Context, number, id string, now time.Time) error
 	NotifyBacklog(ctx context.Context, t notify.Tick) (notify.Backlog, error)

@@ -56,7 +56,12 @@ func (s *Service) caseDeliveries(
 		return nil, err
 	}
 
-	page, err := s.Notifying.Messages.CaseDeliveries(ctx, in.Number, in.After, in.Limit)
+	read := s.Notifying.Messages.CaseDeliveries
+	if in.Newest {
+		read = s.Notifying.Messages.NewestCaseDeliveries
+	}
+
+	page, err := read(ctx, in.Number, in.After, in.Limit)
 	out := record.Page[DeliveryView]{Next: page.Next, Items: make([]DeliveryView, 0, len(page.Items))}
 	for _, d := range page.Items {
 		v := DeliveryView{

@@ -86,6 +86,10 @@ func TestCaseDeliveries(t *testing.T) {
 	require.Equal(t, "机器人拒收（关键词不符）", list[1].Reason)
 	require.Equal(t, 9, list[1].Attempts)
 
+	newest := servertest.Read[record.Page[notifyapi.DeliveryView]](t,
+		w.As("clerk").Do(http.MethodGet, "/cases/XW-ZR-2026-014/deliveries?newest=true&limit=1", nil)).Items
+	require.Equal(t, list[1].ID, newest[0].ID)
+
 	n := "/cases/XW-ZR-2026-014/deliveries/"
 	servertest.RefusedWith(t, w.As("operator").Do(http.MethodPost, n+servertest.InPlatform+"/retry", nil), 409,
 		"delivery.not_failed")

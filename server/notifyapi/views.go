@@ -169,6 +169,7 @@ type ReadThrough struct {
 type deliveriesInput struct {
 	rest.CasePath
 	rest.Paging
+	Newest bool `query:"newest" doc:"whether the newest deliveries come first, instead of the oldest"`
 }
 
 type deliveryPath struct {

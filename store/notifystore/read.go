@@ -73,6 +73,13 @@ func (r *Reader) CaseDeliveries(
 	return readDeliveryPage(r.db.Read(ctx).Where("case_number = ?", number), oldestDeliveries, after, limit)
 }
 
+// NewestCaseDeliveries is CaseDeliveries with the newest first.
+func (r *Reader) NewestCaseDeliveries(
+	ctx context.Context, number, after string, limit int,
+) (record.Page[notify.Delivery], error) {
+	return readDeliveryPage(r.db.Read(ctx).Where("case_number = ?", number), newestMessages, after, limit)
+}
+
 func readDeliveryPage(q *gorm.DB, o db.Order[int64], after string, limit int) (record.Page[notify.Delivery], error) {
 	rows, next, err := db.ReadPage(o, q, after, limit, func(d deliveryRow) (int64, string) { return d.N, d.ID })
 	if err != nil {

@@ -18,7 +18,7 @@ const caseOf = (number) => `/cases/${number}`;
 
 const panel = (page) => page.locator(".actions");
 const decision = (page) => panel(page).getByRole("button", { name: /^办理：/ });
-const sentence = (page, words) => page.locator(".sentence-large", { hasText: words }).waitFor();
+const sentence = (page, words) => page.locator(".case-standing", { hasText: words }).waitFor();
 
 /** Opens the drawer of an action, lets the particulars be filled in, and sends it. */
 async function act(page, name, fill) {
@@ -56,7 +56,7 @@ describe("the actions of a case", () => {
     await as("office.qian", caseOf(number));
     await act(page, "转办", to("区委社会工作部", "示例-徐明", "请您接手。"));
     await told(page, "已办理：转办");
-    await sentence(page, "当前等待 示例-徐明（区委社会工作部）");
+    await sentence(page, /等待 示例-徐明.*区委社会工作部/);
     await recorded(page, "示例-钱二 转办给 示例-徐明");
     await panel(page)
       .getByRole("button", { name: /^办理：/ })
@@ -79,12 +79,12 @@ describe("the actions of a case", () => {
       await to("区委社会工作部", "示例-徐明", "经办人休假，改由徐明办理。")(page);
       await shot(page, `reassign-${size}`);
       await send(page);
-      await sentence(page, "当前等待 示例-徐明（区委社会工作部）");
+      await sentence(page, /等待 示例-徐明.*区委社会工作部/);
       await recorded(page, "示例-白运 改派给 示例-徐明");
       await recorded(page, "经办人休假，改由徐明办理。");
       // Who had it cannot decide any more; who has it can.
       await as("office.qian", caseOf(number));
-      await sentence(page, "当前等待 示例-徐明");
+      await sentence(page, "等待 示例-徐明");
       assert.equal(
         await panel(page)
           .getByRole("button", { name: /^办理：/ })
@@ -183,7 +183,7 @@ describe("the actions of a case", () => {
       await shot(page, `paused-${size}`);
       assert.equal(await (await moreButton(page, "暂停计时")).count(), 0);
       await act(page, "恢复计时");
-      await sentence(page, /当前等待 .*剩余 \d+ 个工作日/);
+      await sentence(page, /^等待.*剩余 \d+ 个工作日/);
       await recorded(page, "恢复计时");
     };
     test(name, work, size);
@@ -208,7 +208,7 @@ describe("the actions of a case", () => {
       await shot(page, `suspended-row-${size}`);
       await as("ops.bai", caseOf(number));
       await act(page, "解除挂起", () => page.locator("#opinion").fill("核查完毕，没有加码。"));
-      await sentence(page, /当前等待 .*剩余 \d+ 个工作日/);
+      await sentence(page, /^等待.*剩余 \d+ 个工作日/);
       await recorded(page, "办件自9月7日");
       await as("jd01.jin", caseOf(number));
       await decision(page).waitFor();
@@ -217,8 +217,8 @@ describe("the actions of a case", () => {
   }
 
   for (const [mode, word, next] of [
-    ["逐级重审", "（逐级重审）", /当前等待 .*填报意见.*剩余 \d+ 个工作日/],
-    ["直达本环节", "（直达本环节）", /当前等待 区财政局.*会签评估意见.*剩余 \d+ 个工作日/],
+    ["逐级重审", "（逐级重审）", /^等待.*填报意见.*剩余 \d+ 个工作日/],
+    ["直达本环节", "（直达本环节）", /^等待.*会签评估意见.*剩余 \d+ 个工作日/],
   ]) {
     test(`退回·${mode}: back to the formal review, and from there the way that was chosen`, async (page, as) => {
       const number = await play.reviewed();
@@ -229,7 +229,7 @@ describe("the actions of a case", () => {
       await send(page);
       await recorded(page, `「评估会审」：退回前面的环节${word}`);
       await recorded(page, "请补充经费来源说明。");
-      await sentence(page, /当前等待 区委社会工作部/);
+      await sentence(page, /^等待.*区委社会工作部/);
       await page.locator(".segment-now", { hasText: "受理" }).waitFor();
       await as("office.qian", caseOf(number));
       await decide(page, "受理并听取街道社区意见");
@@ -241,13 +241,12 @@ describe("the actions of a case", () => {
   test("催办: once, and not again at once", async (page, as) => {
     const number = await play.file();
     await as("tjj.sun", caseOf(number));
-    await pressMore(page, /^催办/);
+    await sentence(page, /等待 示例-钱二.*未读/);
+    const urge = page.getByRole("button", { name: /^催办/ });
+    await urge.click();
     await told(page, "已催办");
-    await page.locator(".fold-line", { hasText: "催办 1 次" }).waitFor();
     await recorded(page, "示例-孙一 催办（今日第 1 次）", { routine: true });
-    await pressMore(page, "查看当前不可用的操作");
     await page.getByText("两次催办须间隔 2 小时").first().waitFor({ state: "attached" });
-    const urge = (await moreButton(page, /^催办/)).first();
     assert.equal(await urge.getAttribute("aria-disabled"), "true");
     await as("office.qian", "/desk");
     await page.locator(".task", { hasText: number }).getByText("被催办 1 次").waitFor();
@@ -280,7 +279,7 @@ describe("the actions of a case", () => {
     await send(page);
     await sentence(page, "填报意见");
     await act(page, "撤回", () => page.locator("#opinion").fill("漏看一份附件。"));
-    await sentence(page, /当前等待 区委社会工作部 决定是否受理/);
+    await sentence(page, "等待您决定是否受理");
     await (await recorded(page, "办理「形式审查」")).getByText("已撤回").waitFor();
     await panel(page)
       .getByRole("button", { name: /^办理：/ })

@@ -90,7 +90,6 @@ it("shows a buyer the budget, the suppliers' last day and his task in a child ca
     const summary = page.getByRole("region", { name: "概要" });
     assert.match(await summary.innerText(), /预算\s+96 万元.*当前等待 供应商 提交响应文件，9月16日（周三）09:30 截止/s);
     await page.locator(".actions li", { hasText: "答复询问" }).getByRole("link").waitFor();
-    await page.getByRole("region", { name: "后续事项" }).getByText("确定供应商").waitFor();
     await both(page, "case-details");
 
     const published = await recorded(page, "办理「采购公告」");

@@ -1,18 +1,27 @@
 // Finds things on the page of a case.
 
-/** Opens 更多 unless it is open, and returns one of its buttons. */
+/** Opens 更多 unless it is open, and returns one of its entries. */
 export async function moreButton(page, name) {
   const more = page.locator(".case-head").getByRole("button", { name: "更多" });
   if ((await more.getAttribute("aria-expanded")) !== "true") {
     await more.click();
   }
-  await page.locator(".more-actions").waitFor();
-  return page.locator(".more-actions").getByRole("button", { name, exact: true });
+  const menu = page.locator(".more-actions").getByRole("menu");
+  await menu.waitFor();
+  return menu.getByRole("menuitem").filter({ has: page.getByText(name, { exact: true }) });
 }
 
-/** Presses a button of 更多. */
+/** Presses an entry of 更多. */
 export async function pressMore(page, name) {
   await (await moreButton(page, name)).first().click();
+}
+
+/** Presses 更正 or 打印审批表, which a phone has under 更多. */
+export async function pressHead(page, name) {
+  if (page.viewportSize().width < 768) {
+    return pressMore(page, name);
+  }
+  await page.locator(".case-head").getByRole("button", { name, exact: true }).click();
 }
 
 /** Opens a folded line of the tab that is shown, unless it is open, and returns its section. */
@@ -34,10 +43,13 @@ export async function recorded(page, words, { routine = false } = {}) {
   return line;
 }
 
-/** Opens the list of those whom the case waits for, and returns the first item that has some words. */
+/** Unfolds the head's list of those whom the case waits for, and returns the first of their tasks that has some words. */
 export async function awaited(page, words) {
-  await page.getByRole("tab", { name: "详情" }).click();
-  return (await unfold(page, "查看和催办")).locator("li", { hasText: words }).first();
+  await page.locator(".awaiting-task").first().waitFor({ state: "attached" });
+  for (const folded of await page.locator(".awaiting-others details:not([open]) summary").all()) {
+    await folded.click();
+  }
+  return page.locator(".awaiting-task", { hasText: words }).first();
 }
 
 /** The rows of 运行监控 whose case number, title or incident's sentence has some words. */

@@ -94,7 +94,7 @@ describe("外部系统", () => {
       await shot(page, "connections-failed");
       status = 200;
       await page
-        .getByText(/^当前等待 城运平台/)
+        .getByText(/^等待 城运平台/)
         .first()
         .waitFor({ timeout: 60_000 });
       await page.setViewportSize(sizes.wide);
@@ -112,7 +112,7 @@ describe("外部系统", () => {
         (await fetch(`${base}/api/v1/tasks/${items[0].task.id}/actions`, { method: "POST", headers, body })).ok,
       );
       await page
-        .getByText(/^当前等待 城运平台/)
+        .getByText(/^等待 城运平台/)
         .first()
         .waitFor({ state: "detached" });
       assert.equal((await play.ask("jd01.jin", "GET", `/cases/${number}`)).case.result, "已同意");

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { seen } from "./access.mjs";
 import { enter, serving, told } from "./browser.mjs";
-import { recorded } from "./case.mjs";
+import { pressHead, recorded } from "./case.mjs";
 import { Play } from "./play.mjs";
 import { cookieOf } from "./sessions.mjs";
 
@@ -18,7 +18,7 @@ const street = "jd01.dang";
 const superior = "jd01.jin"; // confirms the corrections of a closed case
 const candidates = ["示例-丁一", "示例-王槐", "示例-田荫", "示例-江岸"];
 const submit = (page) => page.locator(".correct .act-buttons .ant-btn-primary");
-const open = (page) => page.locator(".page-head").getByRole("button", { name: "更正" }).click();
+const open = (page) => pressHead(page, "更正");
 const pick = (page, words) => page.locator("button.correct-line", { hasText: words }).first().click();
 
 /** Takes a Party election to its approval. Both entries have swapped the votes of the last two candidates. */

@@ -149,13 +149,13 @@ async function file(page, click, type) {
   await type(page.locator("#f_start"), "20261116\n");
   await type(page.locator("#f_end"), "20261220\n");
   await click(page.locator("button:not([aria-disabled=true])", { hasText: "提交申请" }));
-  await page.locator(".sentence-large").waitFor();
+  await page.locator(".case-standing").waitFor();
 }
 
 async function why(page, click) {
   await click(page.getByRole("tab", { name: /我发起/ }));
   await click(page.locator(".task-title a"));
-  await page.locator(".sentence-large").waitFor();
+  await page.locator(".case-standing").waitFor();
 }
 
 async function fullDesk(tasks) {

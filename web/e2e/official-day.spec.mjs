@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { seen, violations } from "./access.mjs";
 import { enter, go, serving, shot, told } from "./browser.mjs";
-import { recorded } from "./case.mjs";
+import { pressHead, recorded } from "./case.mjs";
 import { Play } from "./play.mjs";
 
 let play;
@@ -151,13 +151,13 @@ for (const size of ["wide", "phone"]) {
         await page.waitForFunction((b) => b?.getAttribute("aria-disabled") !== "true", await submit.elementHandle());
         await submit.click();
         await page.waitForURL("**/cases/*-ZR-*");
-        await page.locator(".sentence-large").waitFor();
+        await page.locator(".case-standing").waitFor();
         await shot(page, `case-${size}`);
         await page.getByRole("tab", { name: /^流程/ }).click();
         await page.getByRole("figure", { name: "流程图" }).locator("[aria-current=step]").first().click();
         await page.locator(".ledger td").first().waitFor();
         await shot(page, `deadlines-${size}`);
-        await page.getByRole("link", { name: "打印审批表" }).click();
+        await pressHead(page, "打印审批表");
         await page.locator(".doc table").first().waitFor();
         await shot(page, `print-${size}`);
       }));

@@ -54,7 +54,7 @@ picture("task", "lxh.zhao", "/desk", "不同意", async (page) => {
   await page.locator(".answer").first().click();
   await page.getByText("正在打开申请表").waitFor({ state: "hidden" });
 });
-picture("case", street, purchase, "当前等待");
+picture("case", street, purchase, "等待");
 picture("flow", street, purchase, "签订合同", async (page) => {
   const tab = page.getByRole("tab", { name: "流程和记录" });
   await tab.click();
@@ -67,10 +67,10 @@ picture("correct", "tjj.sun", admission, "更正影响", async (page) => {
   await page.locator("#f_contact").fill("示例-孙二");
 });
 picture("lists", "sq0101.tao", "/lists", "涉及负面清单", (page) => page.getByLabel("工作描述").fill("拆违"));
-picture("admission", "office.qian", admission, "当前等待");
+picture("admission", "office.qian", admission, "等待");
 picture("vote", "ywh0103.wan", "/polls/XW-BJ-2026-002", "专有部分面积");
 picture("election", street, "/elections/XW-XJ-2026-001", "选民名单");
-picture("purchase", street, "/cases/XW-CG-2026-002", "当前等待");
+picture("purchase", street, "/cases/XW-CG-2026-002", "等待");
 picture("setup", "admin.shui", "/admin/setup?step=procedures", "开通事项并补齐岗位");
 picture("define", "admin.shui", copyTemplate, "检查通过", (page) =>
   page.getByRole("tab", { name: "办理步骤" }).click(),

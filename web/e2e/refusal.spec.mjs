@@ -53,7 +53,7 @@ describe("a refusal of work", () => {
     at.visit("wide", async (page) => {
       await enter(page, "office.qian", `/cases/${number}`);
       await page.getByRole("button", { name: "更多" }).click();
-      await page.getByRole("region", { name: "本办件" }).getByRole("button", { name: "撤销拒绝" }).click();
+      await page.getByRole("menuitem", { name: "撤销拒绝" }).click();
       await page.getByRole("dialog").getByRole("textbox").fill("该项工作在协助清单内。");
       await page.getByRole("dialog").getByRole("button", { name: "撤销拒绝" }).click();
       await page.getByText("撤销理由：该项工作在协助清单内。").waitFor();

@@ -108,7 +108,6 @@ describe("补公示", () => {
     await pressMore(page, "查看当前不可用的操作");
     const button = await moreButton(page, "补公示");
     assert.equal(await button.getAttribute("aria-disabled"), "true");
-    await button.hover();
-    await page.locator(".ant-tooltip:visible", { hasText: "尚未公示任何公告" }).waitFor();
+    await button.getByText("尚未公示任何公告").waitFor();
   });
 });

@@ -9,7 +9,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// This file says when the reminders of a deadline go out. Workflows set their timers by it, and pages name the next one.
+// This file says when the reminders of a deadline go out. Workflows set their timers by it, and pages name the next
+// one.
 
 // Reminders come at 09:00, when working days begin. Where one day has room for two, the second comes at 14:00.
 const (

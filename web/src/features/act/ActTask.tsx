@@ -3,9 +3,8 @@ import { type ReactNode, useState } from "react";
 import type { ActionOffer, CaseDetail } from "../../api/types";
 import { useMe } from "../../app/session";
 import { ActForm } from "./ActForm";
+import { handingNotes } from "./actions";
 import { outcomeOf } from "./outcome";
-
-const handing = ["transfer", "delegate", "add_before", "add_after"];
 
 interface Props {
   detail: CaseDetail;
@@ -57,16 +56,19 @@ export function ActTask({ detail: latest, offers, onDone, onClose, onward }: Pro
   }
   const ways =
     first?.action === "answer"
-      ? detail.actions.filter((a) => a.task === first.task && a.allowed && handing.includes(a.action))
+      ? detail.actions.filter((a) => a.task === first.task && a.allowed && a.action in handingNotes)
       : [];
   const handOver = !ended && ways.length > 0 && (
     <details className="hand-over">
       <summary>转交他人</summary>
       <div>
         {ways.map((a) => (
-          <Button key={a.action} type="text" title={a.next} onClick={() => setOther(a)}>
-            {a.label}
-          </Button>
+          <p key={a.action}>
+            <Button type="link" title={a.next} onClick={() => setOther(a)}>
+              {a.label}
+            </Button>
+            <span className="muted">{handingNotes[a.action]}</span>
+          </p>
         ))}
       </div>
     </details>

@@ -26,7 +26,7 @@ export function TaskRequest({ task }: { task: Task }) {
   }
   return (
     <section className="act-request" aria-label="办理要求">
-      {task.optional ? "您可按需" : `请您${late ? "尽快" : (when ?? "")}`}
+      {task.optional ? "本项为可选，您可以" : `请您${late ? "尽快" : (when ?? "")}`}
       {task.does}。{!due && !task.optional && task.expected && `本待办无期限，预计${shortDay(task.expected)}前办完。`}
       {late && (
         <span className="act-late">

@@ -44,8 +44,8 @@ it("calls an attachment optional only if no answer needs one", () => {
 });
 
 it("does at once only what decides nothing and asks nothing", () => {
-  expect(isQuick(offer("urge", "A/2"))).toBe(true);
-  expect(isQuick(offer("urge", "A/2", { opinion: true }))).toBe(false);
+  expect(isQuick(offer("amend", "A/2"))).toBe(true);
+  expect(isQuick(offer("amend", "A/2", { opinion: true }))).toBe(false);
   expect(isQuick(offer("withdraw"))).toBe(false);
 });
 

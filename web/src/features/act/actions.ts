@@ -28,7 +28,7 @@ export function proposedAnswer(offers: ActionOffer[], isOptional = false): Actio
 
 /** Actions that need nothing from the person and do not decide: they are done at once. */
 export function isQuick(offer: ActionOffer): boolean {
-  return ["urge", "read", "amend"].includes(offer.action) && !asksAnything(offer);
+  return offer.action === "amend" && !asksAnything(offer);
 }
 
 function asksAnything({ needs }: ActionOffer): boolean {
@@ -87,6 +87,14 @@ export function groupActions(actions: ActionOffer[]): ActionGroup[] {
   const all = [...groups.values()];
   return [...all.filter((g) => g.task), ...all.filter((g) => !g.task)];
 }
+
+/** The ways to involve somebody else in one's task, each with a line that tells it from the others. */
+export const handingNotes: Record<string, string> = {
+  transfer: "交给他人办理，您不再办理",
+  delegate: "请他人提出意见，再交回您办理",
+  add_before: "请他人先签署意见，然后由您办理",
+  add_after: "您办理之后，再请他人签署意见",
+};
 
 /** What the opinion box is called for each action. */
 export const opinionLabels: Record<string, string> = {

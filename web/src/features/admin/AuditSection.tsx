@@ -133,7 +133,7 @@ function Verify() {
         />
       )}
       <Button loading={verify.isPending} onClick={() => verify.mutate()}>
-        校验
+        检查记录是否被改动
       </Button>
     </>
   );

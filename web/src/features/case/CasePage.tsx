@@ -1,6 +1,6 @@
 import { Button, Tabs } from "antd";
 import { lazy, Suspense, useEffect, useState } from "react";
-import { Link, useParams } from "react-router";
+import { Link, useNavigate, useParams } from "react-router";
 import type { ActionOffer, CaseDetail } from "../../api/types";
 import { features } from "../../app/features";
 import { Slot } from "../../app/Slot";
@@ -11,6 +11,7 @@ import { PageHead } from "../../components/PageHead";
 import { StateTag } from "../../components/Tags";
 import { useCase } from "../../components/useCase";
 import { useFilters } from "../../components/useFilters";
+import { useIsNarrow } from "../../components/useIsNarrow";
 import { openTaskOf } from "../../lib/tasks";
 import { ActDrawer } from "../act/ActDrawer";
 import { answersOf } from "../act/actions";
@@ -143,6 +144,14 @@ interface HeadProps {
 
 function Head({ detail, onAct, onCorrect }: HeadProps) {
   const { case: c } = detail;
+  const navigate = useNavigate();
+  const isNarrow = useIsNarrow();
+  const print = `/cases/${encodeURIComponent(c.number)}/print`;
+  const printLabel = detail.procedure.refuses ? "打印回执" : "打印审批表";
+  const inMenu = [
+    { key: "correct", label: "更正", onClick: onCorrect },
+    { key: "print", label: printLabel, onClick: () => navigate(print) },
+  ];
   const links = features.flatMap((f) => f.caseLinks?.(detail) ?? []);
   const trail = (
     <>
@@ -164,13 +173,17 @@ function Head({ detail, onAct, onCorrect }: HeadProps) {
             <Button tabIndex={-1}>{label}</Button>
           </Link>
         ))}
-        <Button onClick={onCorrect}>更正</Button>
-        <Link to={`/cases/${encodeURIComponent(c.number)}/print`}>
-          <Button tabIndex={-1} aria-label={detail.procedure.refuses ? "打印回执" : "打印审批表"}>
-            打印
-          </Button>
-        </Link>
-        <MoreActions detail={detail} onAct={onAct} />
+        {!isNarrow && (
+          <>
+            <Button onClick={onCorrect}>更正</Button>
+            <Link to={print}>
+              <Button tabIndex={-1} aria-label={printLabel}>
+                打印
+              </Button>
+            </Link>
+          </>
+        )}
+        <MoreActions detail={detail} onAct={onAct} leading={isNarrow ? inMenu : []} />
       </PageHead>
     </div>
   );

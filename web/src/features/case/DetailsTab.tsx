@@ -7,20 +7,18 @@ import { CaseObjections, lastObjectionDay, useObjections } from "../act/CaseObje
 import { useCorrections } from "../correct/api";
 import { PendingCorrection } from "../correct/PendingCorrection";
 import { SimilarCases } from "../lists/SimilarCases";
+import { Answers } from "./Answers";
 import { FormDetails } from "./FormDetails";
 import { LinkedCases } from "./LinkedCases";
-import { NextSteps } from "./NextSteps";
 import { Receipt } from "./Receipt";
 import { Reports } from "./Reports";
-import { Answers, Waiting } from "./Waiting";
 
-/** The details tab of a case. It shows the next steps and the submitted form, and the rest as collapsed sections. */
+/** The details tab of a case. It shows the submitted form, and the rest as collapsed sections. */
 export function DetailsTab({ detail, unfolded }: { detail: CaseDetail; unfolded: boolean }) {
   return (
     <div className="case-details">
       <SimilarCases detail={detail} />
       {detail.case.correction && <Correction detail={detail} />}
-      <NextSteps detail={detail} />
       <FormDetails detail={detail} unfolded={unfolded} />
       <Receipt detail={detail} />
       <Answers detail={detail} />
@@ -28,7 +26,6 @@ export function DetailsTab({ detail, unfolded }: { detail: CaseDetail; unfolded:
       <Objections detail={detail} />
       <Slot name="casePanels" props={{ detail }} />
       <LinkedCases detail={detail} />
-      <Waiting detail={detail} />
     </div>
   );
 }

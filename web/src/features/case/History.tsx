@@ -6,6 +6,7 @@ import type { CaseProps } from "../../app/feature";
 import { Abridged } from "../../components/Abridged";
 import { ChangedValues } from "../../components/ChangedValues";
 import { Loaded } from "../../components/Loaded";
+import { Avatar } from "../../components/Person";
 import { FileList } from "../../components/Uploads";
 import { useEvents } from "../../components/useCase";
 import { clockTime, dayOf, longMoment, plainDay } from "../../lib/dates";
@@ -41,6 +42,7 @@ export function RecentHistory({ detail }: CaseProps) {
               .reverse()
               .map((line) => (
                 <Item key={line.event.seq} event={line.event}>
+                  {!isSystem(line.event.actor) && <Avatar name={line.event.actor.name} />}
                   <p>
                     <Words line={line} text={shortTextOf(line)} detail={detail} replaced={replaced} />
                   </p>

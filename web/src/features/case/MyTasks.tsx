@@ -51,7 +51,7 @@ export function MyTasks({ detail, onAct }: Props) {
         <Slot name="caseTodos" props={{ detail }} />
         {optional.length > 0 && (
           <li className="todo todo-optional">
-            <span className="muted">按需办理</span>
+            <span className="muted">可选</span>
             {optional.map((task) => (
               <button
                 key={task.id}
@@ -81,24 +81,34 @@ function OwnTask({ task, isFirst, detail, onAct }: Props & TaskProps) {
   const decidable = answers.some((a) => a.allowed);
   const first = task.suspended ? undefined : answers.find((a) => a.first)?.first;
   const note = decidable ? task.subject : answers[0]?.why_not;
+  const transfer = detail.actions.find((a) => a.task === task.id && a.action === "transfer" && a.allowed);
+  const isPinned = isFirst && Boolean(decidable || first);
+  const isInHead = isPinned && decidable && detail.awaiting.whole && detail.awaiting.tasks?.[0] === task.id;
   return (
-    <Todo title={task.title} tag={<Tags task={task} />} note={note}>
-      {first && (
-        <Link to={first.link}>
-          <Button type={isFirst ? "primary" : "default"} tabIndex={-1}>
-            {first.label}
+    <Todo title={task.title} tag={<Tags task={task} />} note={note} className={isInHead ? "todo-in-head" : undefined}>
+      <span className={isPinned ? "todo-buttons todo-pinned" : "todo-buttons"}>
+        {isPinned && transfer && (
+          <Button className="todo-transfer" onClick={() => onAct([transfer])}>
+            {transfer.label}
           </Button>
-        </Link>
-      )}
-      {decidable && (
-        <Button
-          type={isFirst && !first ? "primary" : "default"}
-          aria-label={`办理：${task.does || task.title}`}
-          onClick={() => onAct(answers)}
-        >
-          办理
-        </Button>
-      )}
+        )}
+        {first && (
+          <Link to={first.link}>
+            <Button type={isFirst ? "primary" : "default"} tabIndex={-1}>
+              {first.label}
+            </Button>
+          </Link>
+        )}
+        {decidable && (
+          <Button
+            type={isFirst && !first ? "primary" : "default"}
+            aria-label={`办理：${task.does || task.title}`}
+            onClick={() => onAct(answers)}
+          >
+            办理
+          </Button>
+        )}
+      </span>
     </Todo>
   );
 }

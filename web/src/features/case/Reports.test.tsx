@@ -2,7 +2,7 @@ import { renderToStaticMarkup } from "react-dom/server";
 import { expect, it } from "vitest";
 import type { CaseDetail } from "../../api/types";
 import { latestReports, Reports } from "./Reports";
-import { Answers } from "./Waiting";
+import { Answers } from "./Answers";
 
 const task = (unit: string, round: number, opinion?: string) => ({
   id: `${unit}.${round}`,

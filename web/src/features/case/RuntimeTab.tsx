@@ -1,15 +1,11 @@
-import { App, Button } from "antd";
-import { useState } from "react";
 import { Link } from "react-router";
-import { errorMessage } from "../../api/errors";
-import type { CaseDetail, CaseRuntime, Delivery } from "../../api/types";
-import { useMe } from "../../app/session";
+import type { CaseDetail, CaseRuntime } from "../../api/types";
 import { Fold } from "../../components/Fold";
 import { Loaded } from "../../components/Loaded";
-import { LoadMore } from "../../components/LoadMore";
 import { longMoment, moment } from "../../lib/dates";
-import { useCaseRuntime, useDeliveries, useResend } from "./api";
-import { deliveryStates, runStates, unfinishedStates } from "./runtime";
+import { useCaseRuntime } from "./api";
+import { Deliveries } from "./Deliveries";
+import { runStates, unfinishedStates } from "./runtime";
 
 /** The operators' tab of a case: the state of its Temporal workflow, what it waits for, and its notifications. */
 export function RuntimeTab({ detail }: { detail: CaseDetail }) {
@@ -27,7 +23,10 @@ export function RuntimeTab({ detail }: { detail: CaseDetail }) {
         </p>
       </section>
       <Waits detail={detail} />
-      <Told number={number} />
+      <section className="case-part" aria-labelledby="inside-deliveries">
+        <h2 id="inside-deliveries">送达记录</h2>
+        <Deliveries number={number} />
+      </section>
     </div>
   );
 }
@@ -46,7 +45,7 @@ function Waits({ detail }: { detail: CaseDetail }) {
             <span className="muted">
               当前办理方：{w.court}，自 {moment(w.since)}
               {w.until && `，至 ${moment(w.until)}`}
-              {w.basis.text && `；依据：${w.basis.text}`}
+              {w.basis.text && !w.basis.text.startsWith("系统默认") && `；依据：${w.basis.text}`}
             </span>
           </li>
         ))}
@@ -106,79 +105,5 @@ function Engine({ of }: { of: CaseRuntime }) {
         </ul>
       )}
     </>
-  );
-}
-
-/** Of more deliveries than this, the earlier ones are listed on request. */
-const listed = 8;
-
-function Told({ number }: { number: string }) {
-  const pages = useDeliveries(number);
-  const [all, setAll] = useState(false);
-  return (
-    <Loaded query={pages} rows={3}>
-      {(rows) => {
-        const failed = rows.filter((d) => d.state === "failed").length;
-        const summary = `最近 ${rows.length} 条，${failed > 0 ? `${failed} 条未送达` : "无发送失败记录"}`;
-        return rows.length === 0 ? (
-          <Fold title="通知送达" summary="尚未发出通知" />
-        ) : (
-          <Fold title="通知送达" summary={summary} open>
-            <ul className="inside-lines">
-              {(all ? rows : rows.slice(0, listed)).map((d) => (
-                <DeliveryLine key={d.id} of={d} number={number} />
-              ))}
-            </ul>
-            {all || rows.length <= listed ? (
-              <LoadMore pages={pages} />
-            ) : (
-              <button type="button" className="link-button" onClick={() => setAll(true)}>
-                更早的通知
-              </button>
-            )}
-          </Fold>
-        );
-      }}
-    </Loaded>
-  );
-}
-
-function DeliveryLine({ of, number }: { of: Delivery; number: string }) {
-  const resend = useResend(number);
-  const { message } = App.useApp();
-  const operates = useMe().may.operate;
-  // A carrier may still drop a text message that the provider has accepted.
-  const handedOver = of.channel === "sms" && of.state === "sent";
-  const [word, tone] = handedOver ? ["已提交", "grey"] : deliveryStates[of.state];
-  const again = async () => {
-    try {
-      await resend.mutateAsync(of.id);
-      message.info("已加入重发队列");
-    } catch (error) {
-      message.warning(errorMessage(error));
-    }
-  };
-  return (
-    <li>
-      <span>
-        <span className={`tag tag-${tone}`}>{word}</span> <strong>{of.name}</strong> {of.channel_title} ·{" "}
-        {of.kind_title}
-      </span>
-      <span className="muted">
-        {moment(of.at)}
-        {of.held && `，延至 ${moment(of.held)} 发送`}
-        {of.sent_at && `，${handedOver ? "提交" : "送达"} ${moment(of.sent_at)}`}
-        {of.read_at && `，已读 ${moment(of.read_at)}`}
-        {of.attempts > 1 && `，共尝试 ${of.attempts} 次`}
-        {of.reason && `；${of.reason}`}
-      </span>
-      {operates && of.state === "failed" && (
-        <span>
-          <Button size="small" loading={resend.isPending} onClick={again} aria-label={`重发给 ${of.name}`}>
-            重发
-          </Button>
-        </span>
-      )}
-    </li>
   );
 }

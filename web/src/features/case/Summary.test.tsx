@@ -9,7 +9,6 @@ import { CaseFiles } from "../act/TaskContext";
 import { useCaseGraph, useForecast } from "../flow/api";
 import { FormDetails } from "./FormDetails";
 import { RecentHistory } from "./History";
-import { NextSteps } from "./NextSteps";
 import { Summary } from "./Summary";
 
 const tasks = [
@@ -33,6 +32,7 @@ function draw(abridged: boolean) {
       form: { topic: "月报" },
     },
     sentence: { parts: [] },
+    awaiting: {},
     tasks,
     abridged,
   } as unknown as CaseDetail;
@@ -41,7 +41,6 @@ function draw(abridged: boolean) {
     <QueryClientProvider client={client}>
       <MemoryRouter>
         <Summary detail={detail} />
-        <NextSteps detail={detail} />
         <FormDetails detail={detail} unfolded />
         <RecentHistory detail={detail} />
         <CaseFiles detail={detail} task={tasks[3]} />

@@ -3,6 +3,7 @@ import type { CaseDetail } from "../../api/types";
 import { Abridged } from "../../components/Abridged";
 import { CorrectedTag } from "../../components/Corrections";
 import { Sentence } from "../../components/Sentence";
+import { Awaiting } from "./Awaiting";
 import { Duties } from "./Duties";
 import { Settlement } from "./Settlement";
 import { StageBar } from "./StageBar";
@@ -36,7 +37,8 @@ export function Summary({ detail }: { detail: CaseDetail }) {
       </div>
       <div className="case-standing">
         {detail.unrecorded && <Alert type="warning" showIcon title={detail.unrecorded} />}
-        <Sentence of={detail.sentence} large />
+        {!detail.awaiting.whole && <Sentence of={detail.sentence} large />}
+        <Awaiting detail={detail} />
         <Duties duties={detail.duties} />
         <Settlement
           number={detail.case.number}

@@ -1,26 +1,25 @@
-import { Button } from "antd";
-import { errorMessage } from "../../api/errors";
+import { Modal } from "antd";
+import { Loaded } from "../../components/Loaded";
 import { useVerification } from "./api";
 
-/** A button that has the server recompute the hash chain of a case, and what came out. */
-export function Verification({ number }: { number: string }) {
-  const { data, error, isFetching, refetch } = useVerification(number);
+/** A dialog that has the server recompute the hash chain of a case, and says what came out. */
+export function Verification({ number, onClose }: { number: string; onClose: () => void }) {
+  const query = useVerification(number);
   return (
-    <>
-      <Button loading={isFetching} onClick={() => refetch()}>
-        核验记录
-      </Button>
-      <div className="verification" role="status">
-        {error && errorMessage(error)}
-        {data?.ok && <p>已核验：{data.events} 条记录完整，无改动、缺失和插入。</p>}
-        {data?.ok && data.head && <p className="num hash">记录核对码 {data.head}</p>}
-        {data && !data.ok && <p>核验未通过：{data.broken.length} 处</p>}
-        {data?.broken.map((b) => (
-          <p key={b.seq}>
-            第 {b.seq} 条：{b.why}
-          </p>
-        ))}
-      </div>
-    </>
+    <Modal title="检查记录是否被改动" open footer={null} onCancel={onClose}>
+      <Loaded query={query} rows={2}>
+        {({ ok, events, head, broken }) => (
+          <div role="status">
+            <p>{ok ? `${events} 条记录完整，无改动、缺失和插入。` : `记录已被改动：${broken.length} 处`}</p>
+            {ok && head && <p className="num hash">记录核对码 {head}</p>}
+            {broken.map((b) => (
+              <p key={b.seq}>
+                第 {b.seq} 条：{b.why}
+              </p>
+            ))}
+          </div>
+        )}
+      </Loaded>
+    </Modal>
   );
 }

@@ -13,11 +13,11 @@ export function useArchive(number: string) {
   );
 }
 
-/** Has the server verify the hash chain of a case's event log. It runs only when it is refetched explicitly. */
+/** Has the server verify the hash chain of a case's event log. */
 export function useVerification(number: string) {
   return useQuery({
     queryKey: keys.case(number, "verify"),
-    enabled: false,
+    refetchOnWindowFocus: false,
     gcTime: 0, // a result holds only for the events of its moment
     queryFn: () => data(api.GET("/api/v1/cases/{number}/verify", { params: { path: { number } } })),
   });
@@ -32,12 +32,12 @@ export function useCaseRuntime(number: string) {
   });
 }
 
-/** Loads the notifications about a case, with their delivery states. */
+/** Loads the notifications about a case, the newest first, with their delivery states. */
 export function useDeliveries(number: string) {
   return usePages(keys.case(number, "deliveries"), (after) =>
     data(
       api.GET("/api/v1/cases/{number}/deliveries", {
-        params: { path: { number }, query: { ...compact({ after }), limit: 30 } },
+        params: { path: { number }, query: { ...compact({ after }), newest: true, limit: 8 } },
       }),
     ),
   );

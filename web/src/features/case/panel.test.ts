@@ -11,19 +11,16 @@ const task = (id: string, more = {}) => ({
   my: false,
   ...more,
 });
-const urge = (id: string, allowed = true) => ({ action: "urge", task: id, allowed, danger: false });
+const reassign = (id: string) => ({ action: "transfer", task: id, allowed: true, danger: false });
 const panel = (tasks: object[], actions: object[]) => panelOf({ tasks, actions } as unknown as CaseDetail);
 
-it("makes one row of a stage with 130 tasks, and urges only those who are waited for", () => {
+it("makes one entry of a stage with 130 tasks", () => {
   const ids = Array.from({ length: 130 }, (_, i) => `t${i}`);
-  const tasks = ids.map((id, i) => task(id, { my: i === 0, state: i === 1 ? "blocked" : "open" }));
-  const p = panel(
-    [...tasks, task("s", { stage: "street" })],
-    [...ids.map((id, i) => urge(id, i !== 0 && i !== 2)), urge("s")],
-  );
+  const tasks = ids.map((id, i) => task(id, { my: i === 0 }));
+  const p = panel([...tasks, task("s", { stage: "street" })], [...ids, "s"].map(reassign));
   expect(p.mine.map((g) => g.task)).toEqual(["t0"]);
   expect(p.few.map((g) => g.task)).toEqual(["s"]);
-  expect(p.stages.map((s) => [s.title, s.groups.length, s.urges.length])).toEqual([["社区意见", 129, 127]]);
+  expect(p.stages.map((s) => [s.title, s.groups.length])).toEqual([["社区意见", 129]]);
 });
 
 it("leaves out what the user can never do, and puts the red button last", () => {
@@ -32,6 +29,7 @@ it("leaves out what the user can never do, and puts the red button last", () => 
     [
       { action: "withdraw", allowed: true, danger: true },
       { action: "pause", irrelevant: true, danger: false },
+      { action: "urge", allowed: true, danger: false },
       { action: "copy", allowed: true, danger: false },
     ],
   );

@@ -3,7 +3,7 @@ import { isOpen } from "../../lib/answers";
 import { openTaskOf } from "../../lib/tasks";
 import { type ActionGroup, groupActions } from "../act/actions";
 
-/** From this many tasks of one stage on, the panel shows one row for them all. */
+/** From this many tasks of one stage on, the menu has one entry for them all. */
 const many = 3;
 
 /** The tasks that other people hold in one stage. */
@@ -11,8 +11,6 @@ export interface StageRow {
   stage: string;
   title: string;
   groups: ActionGroup[];
-  /** The reminders that can be sent now, to those who are waited for. */
-  urges: ActionOffer[];
 }
 
 export interface Panel {
@@ -26,8 +24,11 @@ export interface Panel {
 
 /** Groups the actions on a case by whose task they belong to. Dangerous actions come last in their group. */
 export function panelOf(detail: Pick<CaseDetail, "actions" | "tasks">): Panel {
-  // Left out are «read», which the page sends by itself, and an amendment that already has an open task.
-  const offers = detail.actions.filter((a) => a.action !== "read" && !a.irrelevant && !openTaskOf(detail, a.stage));
+  // Left out are «read», which the page sends by itself, «urge», which stands beside the awaited person's name, and an
+  // amendment that already has an open task.
+  const offers = detail.actions.filter(
+    (a) => !["read", "urge"].includes(a.action) && !a.irrelevant && !openTaskOf(detail, a.stage),
+  );
   const tasks = new Map(detail.tasks.map((t) => [t.id, t]));
   const panel: Panel = { mine: [], few: [], stages: [] };
   const byStage = new Map<string, { task: Task; group: ActionGroup }[]>();
@@ -48,16 +49,9 @@ export function panelOf(detail: Pick<CaseDetail, "actions" | "tasks">): Panel {
       panel.few.push(...groups);
       continue;
     }
-    const urges = held.flatMap((h) =>
-      h.task.state === "open" ? h.group.others.filter((o) => o.action === "urge" && o.allowed) : [],
-    );
-    panel.stages.push({ stage, title: held[0]?.task.title ?? "", groups, urges });
+    panel.stages.push({ stage, title: held[0]?.task.title ?? "", groups });
   }
   return panel;
-}
-
-export function allowedOf(g: ActionGroup): ActionOffer[] {
-  return [...g.answers, ...g.others].filter((o) => o.allowed);
 }
 
 /** The changes that the filer himself can begin now, such as 提前销假. He opens the page for them, so they get their own buttons. */

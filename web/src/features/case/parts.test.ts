@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import type { CaseDetail } from "../../api/types";
 import { chooseOpenGroups, dividePapers } from "./files";
-import { nextSteps, shareDone } from "./progress";
+import { shareDone } from "./progress";
 import { arrangeForm, sumUpSection } from "./sections";
 import { tabOf } from "./tabs";
 
@@ -67,7 +67,7 @@ it("opens the groups of files that fit into a page", () => {
   expect(chooseOpenGroups([10, 25, 6, 1])).toEqual([true, false, true, false]);
 });
 
-it("names the usual steps that lie ahead, with their planned days or their posts", () => {
+it("fills the bar by the usual steps of a phase", () => {
   const step = (id: string, state: string, more: object = {}) => ({
     ...{ id, title: id, kind: "task", phase: "采购", who: "街道", stages: [id], mark: { state } },
     ...more,
@@ -83,35 +83,5 @@ it("names the usual steps that lie ahead, with their planned days or their posts
     ],
     edges: [],
   } as never;
-  const days = [{ stage: "open", day: "2020-09-16", state: "coming" }] as never;
-  expect(nextSteps(graph, days).map((s) => `${s.id} ${s.note}`)).toEqual([
-    "open 2020年9月16日（周三）前",
-    "decide 街道",
-  ]);
   expect(shareDone(graph, { name: "采购", state: "current" })).toBe(1.5 / 4);
-});
-
-it("does not announce the steps to which only an escalation leads", () => {
-  const steps = ["local", "street", "dispatch", "callback", "end"].map((id) => ({
-    ...{ id, kind: id === "end" ? "end" : "task" },
-    mark: { state: id === "local" ? "current" : "ahead" },
-  }));
-  const listNext = (...answers: string[][]) => {
-    const edges = answers.map(([from, label]) => ({ from, label, to: "callback" }));
-    return nextSteps({ steps, edges } as never, []).map((s) => s.id);
-  };
-  expect(listNext(["local", "已办理"], ["dispatch", "已办理"])).toEqual(["callback"]);
-  expect(listNext(["local", "终止"], ["dispatch", "已办理"])).toEqual(["street", "dispatch", "callback"]);
-});
-
-it("announces the steps that are done again after a supplement", () => {
-  const states = { sign: "done", check: "done", pay: "ahead", supply: "current" };
-  const steps = Object.entries(states).map(([id, state]) => ({
-    id,
-    kind: "task",
-    exception: id === "supply",
-    mark: { state },
-  }));
-  const edges = [{ from: "supply", to: "check", back: true }];
-  expect(nextSteps({ steps, edges } as never, []).map((s) => s.id)).toEqual(["check", "pay"]);
 });

@@ -21,7 +21,7 @@ export const unfinishedStates: Record<string, string> = {
   cancelrequested: "正在取消",
 };
 
-export const deliveryStates: Record<Delivery["state"], [string, string]> = {
+const deliveryStates: Record<Delivery["state"], [string, string]> = {
   queued: ["待发送", "grey"],
   sending: ["发送中", "grey"],
   sent: ["已送达", "accent"],
@@ -29,3 +29,15 @@ export const deliveryStates: Record<Delivery["state"], [string, string]> = {
   failed: ["未送达", "yellow"],
   dropped: ["不再发送", "grey"],
 };
+
+/** The label and colour of a delivery. Only one that an outside channel has taken is called delivered. */
+export function describeDelivery({ channel, state, attempts }: Delivery): [string, string] {
+  if (state === "sent" && channel === "inapp") {
+    return ["未读", "grey"];
+  }
+  // A carrier may still drop a text message that the provider has accepted.
+  if (state === "sent" && channel === "sms") {
+    return ["已提交", "grey"];
+  }
+  return state === "queued" && attempts > 0 ? ["重试中", "yellow"] : deliveryStates[state];
+}

@@ -48,8 +48,9 @@ function Clock({ of: d, number, first }: { of: Deadline; number: string; first: 
               : "至指定日期"}
           </p>
           <p className="muted">
-            依据：{d.basis.text}
-            {tags[d.basis.tag] ? `（${tags[d.basis.tag]}）` : ""}
+            {d.basis.text.startsWith("系统默认")
+              ? d.basis.text
+              : `依据：${d.basis.text}${tags[d.basis.tag] ? `（${tags[d.basis.tag]}）` : ""}`}
           </p>
           {d.missed && <p>曾超期：{shortDay(d.missed.day)}到期时未完成</p>}
           {d.state === "paused" && (

@@ -57,7 +57,7 @@ export function FlowPicture({ graph, selected, onSelect, children }: Props) {
               key={id}
               placed={placed}
               lines={layout.lines}
-              listLead={graph.listLead ?? "按需办理"}
+              listLead={graph.listLead ?? "可选"}
               fold={fold}
               selected={selected}
               onSelect={onSelect}

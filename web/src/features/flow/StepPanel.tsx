@@ -80,7 +80,7 @@ function stateOf({ mark, optional }: ServerStep, expected?: string): string {
       return `${mark.late ? "已超期" : "进行中"}，${shortDay(mark.from)}起${mark.day ? `，至${shortDay(mark.day)}止` : ""}`;
     default:
       if (optional || mark?.state === "offered") {
-        return "按需办理";
+        return "可选";
       }
       return expected ? `未开始，预计${shortDay(expected)}完成` : "未开始";
   }

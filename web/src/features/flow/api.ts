@@ -26,10 +26,9 @@ export function useForecast(number: string, enabled: boolean) {
 }
 
 /** Loads the schedule of a case whose dates are planned from one key date. */
-export function useDays(number: string, enabled = true) {
+export function useDays(number: string) {
   return useQuery({
     queryKey: keys.case(number, "days"),
-    enabled,
     queryFn: () => data(api.GET("/api/v1/cases/{number}/days", { params: { path: { number } } })),
   });
 }

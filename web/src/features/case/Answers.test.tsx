@@ -1,7 +1,7 @@
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, it } from "vitest";
 import type { CaseDetail } from "../../api/types";
-import { Answers } from "./Waiting";
+import { Answers } from "./Answers";
 
 it("lists the hearing of one unit only if it has objected", () => {
   const shown = (answer: string) => {

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"unicode/utf8"
+
+	"gongzhi/calendar"
 )
 
 // Weight is the severity of a finding.
@@ -69,6 +71,14 @@ func (f *Findings) Block(code, field, format string, args ...any) {
 // Warn adds a finding that those who decide should see.
 func (f *Findings) Warn(code, field, format string, args ...any) {
 	f.Add(Warn, code, field, format, args...)
+}
+
+// BlockDistantDay blocks the day of something that has led to a case, if its year can only be mistyped.
+func (f *Findings) BlockDistantDay(field string, day, today calendar.Date) {
+	const mostYears = 5
+	if !day.IsZero() && day.Year < today.Year-mostYears {
+		f.Block("form.date_far", field, "%d 年距今已超过 %d 年，请核对年份", day.Year, mostYears)
+	}
 }
 
 // Doubt adds a warning, unless f has it already, about something that may be lawful and cannot be verified here. The

@@ -190,6 +190,8 @@ const startHasPassed = "开始日期%s已过：各社区在事项公布并接收
 // checkOrder blocks an emergency that names neither the document that declares it, nor who has ordered it and when.
 func (ch *checker) checkOrder(f Form, today calendar.Date) {
 	const code = "form.declaration"
+	ch.BlockDistantDay("ordered_on", f.OrderedOn, today)
+
 	hasDocument, hasName := strings.TrimSpace(f.Declaration) != "", strings.TrimSpace(f.OrderedBy) != ""
 	switch {
 	case f.OrderedOn.After(today):

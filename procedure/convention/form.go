@@ -92,6 +92,8 @@ func Check(f Form, stage string, today calendar.Date) []procedure.Finding {
 	if f.DraftPosted.After(today) {
 		out.Block("convention.draft_posted", "draft_posted", "草案张贴日期不得晚于今天。尚未张贴的无需填写")
 	}
+	out.BlockDistantDay("draft_posted", f.DraftPosted, today)
+	out.BlockDistantDay("studied_on", f.Studied, today)
 	if f.Studied.After(today) {
 		out.Block("convention.studied_on", "studied_on", "党组织研究日期不得晚于今天。尚未研究的无需填写")
 	}
@@ -108,6 +110,8 @@ func Check(f Form, stage string, today calendar.Date) []procedure.Finding {
 		out.Block("convention.held", "held", "请填写会议日期")
 	case f.Held.After(today):
 		out.Block("convention.held", "held", "会议日期不得晚于今天")
+	default:
+		out.BlockDistantDay("held", f.Held, today)
 	}
 
 	switch {

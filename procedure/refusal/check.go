@@ -86,6 +86,8 @@ func Check(f Form, today calendar.Date, assigners []string, items []rules.Item) 
 		out.Block("form.date", "demanded", "日期不存在或格式有误")
 	case day.After(today):
 		out.Block("refusal.future", "demanded", "布置日期不得晚于今天")
+	default:
+		out.BlockDistantDay("demanded", day, today)
 	}
 
 	if utf8.RuneCountInString(f.Remark) > 1000 {

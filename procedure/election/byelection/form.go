@@ -68,6 +68,7 @@ func Examine(f Form, stage string, c Context) []procedure.Finding {
 		if f.Since.IsZero() || f.Since.After(c.Today) {
 			ch.Block("by_election.since", "since", "请填写出缺日期，且不得晚于今天")
 		}
+		ch.BlockDistantDay("since", f.Since, c.Today)
 		if c.Committee.Known() && int64(len(c.Committee.Members)) >= c.Committee.Size() {
 			ch.Block("by_election.full", "community", "居民委员会共 %d 名，现有 %d 名，无缺额（%s第二十四条）",
 				c.Committee.Size(), len(c.Committee.Members), electing.LawCommittee)

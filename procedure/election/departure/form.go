@@ -175,6 +175,7 @@ func (ch *checker) checkFiling() {
 	if ch.Day.IsZero() || ch.Day.After(ch.Today) {
 		ch.Block("departure.day", "day", "请填写提出书面辞职或事实发生的日期，不得晚于今天")
 	}
+	ch.BlockDistantDay("day", ch.Day, ch.Today)
 
 	m, sits := ch.Committee.Find(ch.Name)
 	if sits && ch.Cause == Resignation && !ch.Day.IsZero() && ch.Day.Before(ch.Committee.Elected[m.Name]) {

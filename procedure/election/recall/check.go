@@ -79,6 +79,7 @@ func (ch *checker) checkRepeatedVote() {
 // checkFiling adds findings on a new recall's day of receipt, reasons, signatures, named members, member count and
 // number of voters.
 func (ch *checker) checkFiling() {
+	ch.BlockDistantDay("received", ch.Received, ch.Today)
 	switch {
 	case ch.Received.IsZero() || ch.Received.After(ch.Today):
 		ch.Block("recall.received", "received", "请填写收到罢免要求的日期，不得晚于今天")

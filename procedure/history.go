@@ -271,3 +271,21 @@ func ReadState[S any](
 	}
 	return fold(events)
 }
+
+// OwningUnit returns the unit whose post a task belongs to, if the task was handed to another holder. Otherwise it
+// returns "". Papers are issued by that unit, whoever has answered.
+func OwningUnit(events []Event, task string) (unit string) {
+	for _, e := range events {
+		if e.Type != TaskOpened && e.Type != TaskMoved {
+			continue
+		}
+		var p struct {
+			Task string
+			Seat Holder
+		}
+		if json.Unmarshal(e.Data, &p) == nil && p.Task == task {
+			unit = p.Seat.Unit
+		}
+	}
+	return unit
+}

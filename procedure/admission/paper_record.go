@@ -114,7 +114,7 @@ func (s State) findAct(events []procedure.Event, stage procedure.Stage, answers 
 	for _, a := range s.Answers {
 		if a.Stage == stage.Name && a.Answer == exit.Answer && !s.isAddedSigner(a.Task) {
 			act.At = a.At
-			act.Unit = a.Holder.Unit
+			act.Unit = cmp.Or(procedure.OwningUnit(events, a.Task), a.Holder.Unit)
 			act.Opinion = a.Note
 		}
 	}
@@ -163,7 +163,7 @@ func (s State) isAddedSigner(task string) bool {
 func (s State) findOffice() (unit string) {
 	for _, t := range s.Tasks {
 		if t.Added == "" && (t.Stage == FormalReview.Name || t.Stage == Publication.Name) {
-			unit = t.Holder.Unit
+			unit = cmp.Or(t.Seat, &t.Holder).Unit
 		}
 	}
 	return unit

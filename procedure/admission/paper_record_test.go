@@ -83,3 +83,24 @@ func TestTheRecordOfALatePublicationKeepsTheDecidedStart(t *testing.T) {
 	require.Equal(t, published, r.FirstDay)
 	require.Equal(t, procedure.FinishedEarly, r.End.Cause)
 }
+
+func TestAReassignedActRemainsThatOfTheOffice(t *testing.T) {
+	t.Parallel()
+	office, other := procedure.Holder{Unit: "office"}, procedure.Holder{Unit: "other"}
+	var events []procedure.Event
+	add := func(kind procedure.EventType, payload any) {
+		e := procedure.NewEvent(kind, time.Time{}, procedure.Actor{}, "", payload)
+		e.Seq = int64(len(events) + 1)
+		events = append(events, e)
+	}
+
+	stage := FormalReview.Name
+	add(procedure.TaskOpened, procedure.Opened{Task: "t", Stage: stage, Holder: office})
+	add(procedure.TaskMoved, procedure.Moved{Task: "t", How: procedure.ActTransfer, Holder: other, Seat: &office})
+	add(procedure.TaskAnswered, procedure.Answered{Task: "t", Stage: stage, Answer: procedure.Refuse, Holder: other})
+	add(procedure.StageLeft, procedure.Left{Stage: stage, Answer: procedure.Refuse})
+
+	r, err := ReadRecord([]byte(`{}`), events)
+	require.NoError(t, err)
+	require.Equal(t, "office", r.Refusal.Unit)
+}

@@ -29,8 +29,8 @@ type Signed interface {
 }
 
 // SetIssuer sets h.Issuer and h.Signer for a document with data, from the events of its case up to h.Day. The
-// signer is the last member of the issuing body's staff who filed or answered, if any. That body is the signer's
-// unit, unless data names it.
+// signer is the last member of the issuing body's staff who filed or answered, if any. That body is the unit
+// that has acted last, unless data names it.
 func (h *Head) SetIssuer(data any, events []procedure.Event, units record.Tree) {
 	if signed, ok := data.(Signed); ok {
 		h.Issuer = strings.Join(strings.Fields(signed.IssuerName()), "、")
@@ -39,13 +39,23 @@ func (h *Head) SetIssuer(data any, events []procedure.Event, units record.Tree) 
 		if !isActOfStaff(e) || timeOfAct(e).After(h.Day) {
 			continue
 		}
-		unit := units[e.Actor.Unit].NameAt(h.Day)
-		h.Issuer = cmp.Or(h.Issuer, unit)
-		if strings.HasPrefix(h.Issuer, unit) {
+		if h.Issuer == "" {
+			h.Issuer = units[unitOfAct(events, e)].NameAt(h.Day)
+		}
+		if strings.HasPrefix(h.Issuer, units[e.Actor.Unit].NameAt(h.Day)) {
 			h.Signer = e.Actor.Name
 			return
 		}
 	}
+}
+
+// unitOfAct returns the unit whose act an event is. A task that was handed on remains that of its post's unit.
+func unitOfAct(events []procedure.Event, e procedure.Event) string {
+	var answered procedure.Answered
+	if json.Unmarshal(e.Data, &answered) != nil {
+		return e.Actor.Unit
+	}
+	return cmp.Or(procedure.OwningUnit(events, answered.Task), e.Actor.Unit)
 }
 
 // timeOfAct returns when the act of an event happened, which for an answer may be before it was entered.

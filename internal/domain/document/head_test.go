@@ -58,6 +58,21 @@ func TestTheSignerOfAnActThatWasEnteredLaterIsWhoEnteredIt(t *testing.T) {
 	require.Equal(t, "召集人", head.Signer)
 }
 
+func TestATaskThatWasHandedOnDoesNotChangeTheIssuer(t *testing.T) {
+	t.Parallel()
+	day := time.Date(2026, 11, 20, 9, 0, 0, 0, calendar.Zone)
+	helper := procedure.Actor{User: "a", Name: "代办人", Unit: "other"}
+	events := []procedure.Event{
+		procedure.NewEvent(procedure.TaskMoved, day, procedure.SystemEngine, "",
+			procedure.Moved{Task: "t", Seat: &procedure.Holder{Unit: "s"}}),
+		procedure.NewEvent(procedure.TaskAnswered, day, helper, "", procedure.Answered{Task: "t"}),
+	}
+
+	head := document.Head{Day: day}
+	head.SetIssuer(nil, events, record.Tree{"s": {Name: "望潮街道"}, "other": {Name: "区民政局"}})
+	require.Equal(t, [2]string{"望潮街道", ""}, [2]string{head.Issuer, head.Signer})
+}
+
 func TestATemplateMayNameTheMarkOfItsNumbers(t *testing.T) {
 	t.Parallel()
 	for source, want := range map[string]string{"{{发文字号}}": "望潮街道", "{{发文字号： 望办函}}": "望办函", "{{签发人}}": ""} {

@@ -67,7 +67,7 @@ type Act struct {
 	Seq int64
 	// At is when it happened, which may be before it was entered.
 	At time.Time
-	// Unit is the code of the unit that has taken it.
+	// Unit is the code of the unit whose act it is, also if its task was handed to another.
 	Unit string
 	// Opinion has the reasons of a refusal or a rejection, or the conditions of an admission.
 	Opinion string

@@ -38,6 +38,7 @@ type PlanRequest struct {
 	Running *calendar.Deadline
 	AsOf    procedure.AsOf
 	People  bool // false: only dates are wanted
+	IsCopy  bool `json:",omitempty"` // the people get a copy, and no task
 	// System is the connection whose service account is asked too.
 	System string `json:",omitempty"`
 	// Beside is a post of the filing unit that is asked too, while somebody holds it.
@@ -210,6 +211,10 @@ func (a *Activities) planPeople(ctx context.Context, req PlanRequest, plan *Plan
 	case req.Person != nil:
 		holders = []procedure.Holder{*req.Person}
 	}
+	if holders, err = a.replaceVacant(ctx, req, holders); err != nil {
+		return err
+	}
+
 	beside, err := a.findBeside(ctx, query, req.Beside)
 	if err != nil {
 		return err
@@ -219,6 +224,34 @@ func (a *Activities) planPeople(ctx context.Context, req PlanRequest, plan *Plan
 		return a.planClerkedTask(ctx, req, holders[0], plan)
 	}
 	return a.planHolders(ctx, req, holders, plan)
+}
+
+// replaceVacant returns holders with the unit's head in place of each vacant post, if the seat has OrHead. A copy for
+// a duty of the district goes to a head only if no unit has anybody for it, because the duty may have moved.
+func (a *Activities) replaceVacant(
+	ctx context.Context, req PlanRequest, holders []procedure.Holder,
+) ([]procedure.Holder, error) {
+	if !req.Seat.OrHead {
+		return holders, nil
+	}
+
+	day := req.holderQuery().Day
+	if req.IsCopy && req.Seat.Where == procedure.AtDistrict && !req.Seat.EveryUnit {
+		if vacant, err := a.findUnmanned(ctx, holders, day); err != nil || len(vacant) < len(holders) {
+			return holders, err
+		}
+	}
+
+	isManned := func(h procedure.Holder) (bool, error) { return a.Directory.Manned(ctx, h, day) }
+	var reached []procedure.Holder
+	for _, post := range holders {
+		h, err := procedure.PostOrHead(post, isManned)
+		if err != nil {
+			return nil, fmt.Errorf("head of %s: %w", post.Unit, err)
+		}
+		reached = append(reached, h)
+	}
+	return reached, nil
 }
 
 // planClerkedTask is planHolders for the task of a community's post, which a clerk or the street may get instead.

@@ -70,6 +70,8 @@ const (
 	// CaseWithdrawn records a withdrawal (撤销) after which the case stays open to settle what it owes. Its payload is
 	// a Closed. Any other withdrawal is recorded by CaseClosed alone.
 	CaseWithdrawn EventType = "case.withdrawn"
+	// CaseStopped is CaseWithdrawn for any other end, such as a lapse or a refusal.
+	CaseStopped EventType = "case.stopped"
 
 	// ReceiptSetAside records that a refusal of work is no longer valid (撤销拒绝). It may follow CaseClosed.
 	ReceiptSetAside EventType = "receipt.set_aside"
@@ -306,7 +308,7 @@ type Moved struct {
 	Deadline *Redated `json:"deadline,omitempty"` // the new holder's own deadline, if the stage's has passed
 	Late     bool     `json:"late,omitempty"`     // the former holder was late
 
-	// the office that had the task, if it moves because nobody is left there
+	// the office or post that had the task, if it moves because nobody is left there
 	EmptyOffice Role `json:"empty_office,omitempty"`
 }
 

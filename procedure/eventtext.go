@@ -160,6 +160,9 @@ var describers = map[EventType]describer{
 		}
 		return actorPrefix(e) + "撤销申请，经费结清后办件结束。"
 	}),
+	CaseStopped: newDescriber("end", func(_ Event, p Closed) string {
+		return FullStop(cmp.Or(p.Outcome.Brief, p.Outcome.Result)) + "经费结清后办件结束。"
+	}),
 	CaseCopied: newDescriber("copy", func(e Event, p Copied) string {
 		text := actorPrefix(e) + "抄送 " + p.To.Title()
 		if p.Why != "" && p.Why != "抄送" {

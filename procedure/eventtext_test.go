@@ -17,7 +17,7 @@ func allTypes() []EventType {
 		TaskAnswered, TaskReopened, TaskClosed, WaitOpened, WaitClosed, NoticePosted, NoticePlaced, ListPublished,
 		ReceiptIssued, ChildOpened, ChildRefused, ChildEnded, BallotCounted, RegisterEntered, ObjectionRaised,
 		ObjectionAnswered, LetterIssued, CaseJoined, CaseMigrated, CallEnded, CorrectionProposed, CorrectionDropped,
-		CaseCorrected, OpinionCorrected, CaseWithdrawn, ReceiptSetAside,
+		CaseCorrected, OpinionCorrected, CaseWithdrawn, CaseStopped, ReceiptSetAside,
 	}
 }
 

@@ -128,9 +128,8 @@ func (p Procedure) AllowsEarlierDay(s Stage, o Option) bool {
 // are asked, and neither an earlier day of the previous step nor a correction shortens it. A stage in which work is
 // done for a resident does not count merely because the case moves on when its holder is silent.
 func (s Stage) HearsOthers() bool {
-	asksResident := slices.ContainsFunc(s.Options, func(o Option) bool { return o.Resident != "" })
 	isWork := slices.ContainsFunc(s.Options, func(o Option) bool { return o.Told && o.OffPlatform })
-	return (s.Silence != Duty && !isWork) || s.Sign == Collect || s.Sign == ByQuorum || asksResident
+	return (s.Silence != Duty && !isWork) || s.Sign == Collect || s.Sign == ByQuorum || s.asksResident()
 }
 
 // happenedOf returns the earlier day that the payload of an answer or of the end of its stage names, or nil.

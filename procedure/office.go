@@ -46,9 +46,9 @@ func (h Holder) InRole(role Role) Holder {
 	return Holder{Unit: h.Unit, UnitName: h.UnitName, Role: role, RoleName: role.Title()}
 }
 
-// EmptyOffice returns the role of the office whose task the assignment gives to the unit's head, or "".
+// EmptyOffice returns the role of the empty office or post whose task the assignment gives to the unit's head, or "".
 func (a Assignment) EmptyOffice() Role {
-	if a.Restored == nil || !a.Restored.Role.StandsInFor(a.Holder.Role) {
+	if a.Restored == nil || (!a.Vacant && !a.Restored.Role.StandsInFor(a.Holder.Role)) {
 		return ""
 	}
 	return a.Holder.Role

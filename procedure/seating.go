@@ -23,7 +23,7 @@ type Assignment struct {
 	Vacant   bool     `json:"vacant,omitempty"`
 	Recused  *Recused `json:"recused,omitempty"`
 	Newcomer bool     `json:"newcomer,omitempty"` // nobody who holds the post now held it on the last day of the task
-	// the post in whose place Holder acts, if it can act again; or the head, for an empty office
+	// the post in whose place Holder acts, if it can act again; or the head, for an empty office or a Vacant post
 	Restored *Holder `json:"restored,omitempty"`
 }
 

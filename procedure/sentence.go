@@ -56,8 +56,8 @@ type Situation struct {
 	Pause     *Standing   // a paused clock of the case
 	Suspended *Suspension // set if the whole case is suspended
 	AtOnce    bool        // the case took effect when it was filed
-	// Withdrawal is the label of a withdrawn case that stays open for its payment; empty for any other case.
-	Withdrawal string
+	// Stopped is the label of a case whose work has ended, and which stays open only for its payment.
+	Stopped string
 }
 
 // Suspension records that an operator has suspended a case (挂起), and why.
@@ -119,8 +119,8 @@ func (s Situation) Say() Sentence {
 	switch {
 	case !s.State.Open():
 		return s.describeEnded()
-	case s.Withdrawal != "":
-		return s.describeWithdrawn()
+	case s.Stopped != "":
+		return s.describeStopped()
 	case s.Suspended != nil:
 		return s.Suspended.describe(s.Now)
 	case s.AtOnce:
@@ -201,10 +201,10 @@ func (s Situation) describeEnded() Sentence {
 	return w.addPlain("。").build(ToneDone)
 }
 
-// describeWithdrawn says that the case is withdrawn, and then what it still waits for.
-func (s Situation) describeWithdrawn() Sentence {
-	w := sentenceBuilder{}.addStrong(s.Withdrawal).addPlain("。")
-	s.Withdrawal = ""
+// describeStopped says how the work has ended, and then what the case still waits for.
+func (s Situation) describeStopped() Sentence {
+	w := sentenceBuilder{}.addStrong(s.Stopped).addPlain("。")
+	s.Stopped = ""
 	awaited := s.Say()
 	return append(w, awaited.Parts...).build(awaited.Tone)
 }

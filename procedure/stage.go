@@ -61,7 +61,7 @@ type Seat struct {
 	Everyone  bool     `json:"everyone,omitempty" doc:"whether each person in the post has a task. Otherwise one of them answers for the unit"`
 	EveryUnit bool     `json:"every_unit,omitempty" doc:"whether district in where means every unit of the role's level. One that has never had the post gets a vacant task"`
 	Leader    Leader   `json:"leader,omitempty" enum:"office,superior" doc:"the filer's manager who is asked by name, if the filer has one. office: the head of the filer's office; superior: the superior whom the appointment names. Otherwise the post is asked"`
-	// OrHead is derived; no definition can set it.
+	// OrHead is derived (see Stage.FallsToHead); no definition can set it.
 	OrHead bool `json:"or_head,omitempty" doc:"whether the unit's head is asked where the post is vacant"`
 }
 
@@ -180,6 +180,9 @@ type Stage struct {
 	// A stage that has OptionalDuring but no EscalateTo sends no reminders (see HasReminders).
 	EscalateTo Seat    `json:"escalate_to" doc:"the post that is told of a late task"`
 	Silence    Silence `json:"silence,omitempty" doc:"the effect of no answer when the period is over. noted: the step ends, and the silence is recorded (逾期未反馈), never as consent; absent: the task stays open and is overdue"`
+	// MustReach means that silence costs the holder's unit a right. A task that nobody can answer at its deadline then
+	// stays open. In other stages it is closed, and does not count as the unit's silence.
+	MustReach bool `json:"-"`
 
 	// What it does with money. A stage that neither advises nor pays approves, by its consent, what it reviews.
 

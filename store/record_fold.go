@@ -83,6 +83,7 @@ var handlers = map[procedure.EventType]handler{
 	procedure.CasePhased:     withPayload(foldCasePhased),
 	procedure.CaseClosed:     withPayload(foldCaseClosed),
 	procedure.CaseWithdrawn:  withPayload(foldCaseWithdrawn),
+	procedure.CaseStopped:    withPayload(foldCaseStopped),
 	procedure.CaseCopied:     withPayload(foldCaseCopied),
 	procedure.CaseComplained: withPayload(checkOnly[procedure.Complained]),
 	procedure.CaseMigrated:   withPayload(foldCaseMigrated),

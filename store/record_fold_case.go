@@ -75,7 +75,14 @@ func foldCasePhased(f *fold, _ procedure.Event, p procedure.Phased) error {
 // foldCaseWithdrawn marks a withdrawn case that stays open for its payment.
 func foldCaseWithdrawn(f *fold, e procedure.Event, p procedure.Closed) error {
 	f.c.WithdrawnAt = new(db.Clean(e.At))
-	f.c.EndName = cmp.Or(p.Outcome.Cause.Title(), procedure.Withdrawn.Ending()) + "，待结清经费"
+	p.Outcome.State = procedure.Withdrawn
+	return foldCaseStopped(f, e, p)
+}
+
+// foldCaseStopped names the end of a case that stays open for its payment. The first end is the one that counts.
+func foldCaseStopped(f *fold, _ procedure.Event, p procedure.Closed) error {
+	ending := cmp.Or(p.Outcome.Cause.Title(), p.Outcome.State.Ending())
+	f.c.EndName = cmp.Or(f.c.EndName, ending+"，待结清经费")
 	return nil
 }
 

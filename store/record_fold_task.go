@@ -479,7 +479,7 @@ func foldTaskClosed(f *fold, e procedure.Event, p procedure.Dropped) error {
 	t.AllRecused = false
 	t.Suspended = nil
 	t.Unmanned = t.Unmanned && p.Reason() == procedure.DropSilent // papers say that nobody could answer
-	if p.Reason() == procedure.DropSilent {
+	if p.Reason() == procedure.DropSilent && !t.Unmanned {
 		f.putTaskSpell(t)
 	}
 

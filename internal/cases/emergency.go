@@ -76,7 +76,7 @@ func (loaded Loaded) withLapseNote(said procedure.Sentence, now time.Time) proce
 	case found && d.State == "running":
 		note = "本紧急事项应于" + d.Deadline.Day.Seen(now) + "前审定并公布，补办时限届满且未延长的即失效；确需延期的，由准入办或运行监控人员办理。"
 	case loaded.hasLapsedUndecided():
-		note = "需要会议追认的，由申请单位按实际起止日期重新提交紧急申请（本件已列的经费不再填写），听取意见后登记审定结果。"
+		note = "失效后需要会议追认的，由申请单位按实际起止日期重新提交紧急申请（本件已列的经费不再填写），听取意见后登记审定结果。"
 	default:
 		return said
 	}

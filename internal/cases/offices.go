@@ -8,7 +8,8 @@ import (
 )
 
 // An office (科室) is a section within an organisational unit. While it has no members, the head of the unit handles
-// its tasks. This file moves tasks between the two as the office loses or gains members.
+// its tasks. This file moves tasks between the two as the office loses or gains members. The head also takes over
+// from a post that falls vacant, if silence would end its task.
 
 // findOfficeMove returns the head for a task whose office has lost its last member, and the office for a task that
 // is with the head or his substitute although a member can act. Otherwise it returns nil. A task that was handed on
@@ -46,6 +47,26 @@ func (loaded Loaded) findOfficeMove(
 	}
 
 	return &office, nil
+}
+
+// findHeadOfVacantPost returns the head for a task whose post is vacant, if its stage FallsToHead. Otherwise it
+// returns nil.
+func (loaded Loaded) findHeadOfVacantPost(
+	ctx context.Context, seating procedure.Seating, t record.Task,
+) (*procedure.Holder, error) {
+	stage, _ := loaded.proc.Stage(t.Stage)
+	if !stage.FallsToHead() || !isDecidingTask(t) || !t.Holder.IsSame(t.Post()) {
+		return nil, nil
+	}
+
+	head, err := procedure.PostOrHead(t.Holder, func(h procedure.Holder) (bool, error) {
+		vacant, _, err := seating.Check(ctx, h, h.Unit)
+		return !vacant, err
+	})
+	if err != nil || head.IsSame(t.Holder) {
+		return nil, err
+	}
+	return &head, nil
 }
 
 // findStandIns returns, by stage, the head as whom the user may open an amendment that belongs to an empty office.

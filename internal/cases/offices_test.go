@@ -42,3 +42,23 @@ func TestTheHeadHoldsTheTaskOfAnOfficeOnlyWhileItHasNobody(t *testing.T) {
 		w.stage("review").Amends, w.service.Lists = &procedure.Amendment{}, waitingLists{}
 	})
 }
+
+func TestTheHeadTakesOverFromAVacantPostIfSilenceEndsTheStage(t *testing.T) {
+	t.Parallel()
+	post := streetOffice().InRole(procedure.StreetParty)
+	head := post.InRole(procedure.StreetHead)
+	rule := serviceRuleOf(t, func(w *workplace) (*procedure.Holder, error) {
+		loaded := w.load(t, "sun")
+		seating := w.service.newSeating(loaded, "review", w.service.People)
+		return loaded.findHeadOfVacantPost(t.Context(), seating, *w.review())
+	}, func(w *workplace) {
+		w.stage("review").Silence, w.review().Holder = procedure.Noted, post
+		w.appoint("wang", head.Unit, head.Role)
+	})
+
+	rule.gives(&head, "the post is vacant")
+	rule.gives(nil, "somebody holds it", func(w *workplace) { w.appoint("li", post.Unit, post.Role) })
+	rule.gives(nil, "the case waits for it", func(w *workplace) { w.stage("review").Silence = procedure.Duty })
+	rule.gives(nil, "it was only added as a signer", reviewIsAdded)
+	rule.gives(nil, "the task was handed to it", func(w *workplace) { w.review().Seat = new(streetOffice()) })
+}

@@ -140,7 +140,7 @@ func (loaded Loaded) holdsAssignedPost(t record.Task) bool {
 		stage.Seat.User != "" ||
 		stage.Seat.Leader != "" ||
 		stage.Seat.Role.IsOffice() ||
-		stage.Seat.OrHead
+		(stage.FallsToHead() && slices.Contains(stage.Seat.Role.Heads(), by.Role))
 
 		// A service account gets private fields only when the workflow calls its system.
 	return acts && named && t.Added == "" && by.Role != procedure.Service

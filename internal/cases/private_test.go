@@ -57,7 +57,9 @@ func TestWhenAnotherPostThanTheSeatsCountsAsAssigned(t *testing.T) {
 	rule.gives(true, "a named person", func(s *sample) { s.stage.Seat.User = "li" })
 	rule.gives(true, "the filer's leader", func(s *sample) { s.stage.Seat.Leader = procedure.Superior })
 	rule.gives(true, "for an office", func(s *sample) { s.stage.Seat.Role = "office.street.财务科" })
-	rule.gives(true, "the head stands in", func(s *sample) { s.stage.Seat.OrHead = true })
+	rule.gives(true, "the head stands in", asHead, func(s *sample) {
+		s.stage.Silence, s.task.Holder.Role = procedure.Noted, procedure.StreetHead
+	})
 	rule.gives(false, "never a system", atTarget, asSystem(), func(s *sample) { s.task.Holder.User = s.who.User.ID })
 	rule.gives(false, "a colleague has it by name", atTarget, func(s *sample) { s.task.Holder.User = "wang" })
 	fromColleague := func(s *sample) {

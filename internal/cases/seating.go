@@ -311,6 +311,13 @@ func (loaded Loaded) planReassignment(
 		return []procedure.Assignment{{Holder: task.Holder, Restored: restored}}, nil
 	}
 
+	switch head, err := loaded.findHeadOfVacantPost(ctx, seating, task); {
+	case err != nil:
+		return nil, err
+	case head != nil:
+		return []procedure.Assignment{{Holder: task.Holder, Vacant: true, Restored: head}}, nil
+	}
+
 	post := assignedPost(loaded.Tasks, task)
 	vacant, why, err := seating.Check(ctx, task.Holder, post.Unit)
 	if err != nil {

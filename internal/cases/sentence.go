@@ -30,8 +30,8 @@ func (s *Service) describeCase(
 	if loaded.Case.EndCause == procedure.SetAside { // its result names the day, which may be after the end
 		sit.Closed = nil
 	}
-	if loaded.Case.WithdrawnAt != nil {
-		sit.Withdrawal = loaded.Case.EndName
+	if loaded.Case.State.Open() {
+		sit.Stopped = loaded.Case.EndName
 	}
 
 	for _, t := range loaded.Tasks {

@@ -59,7 +59,15 @@ func (s *Service) addSetAsideArguments(ctx context.Context, loaded Loaded, comma
 		concerned = append(concerned, t.Post())
 	}
 
-	for _, h := range concerned {
+	isManned := func(h procedure.Holder) (bool, error) {
+		people, err := s.Incumbents(ctx, h, s.Clock.Today())
+		return len(people) > 0, err
+	}
+	for _, post := range concerned {
+		h, err := procedure.PostOrHead(post, isManned)
+		if err != nil {
+			return err
+		}
 		if !h.IsMissing() && !h.IsHeldBy(by) && !slices.ContainsFunc(command.AlsoTo, h.IsSame) {
 			command.AlsoTo = append(command.AlsoTo, h)
 		}

@@ -20,7 +20,7 @@ type Case struct {
 	State         procedure.CaseState   `json:"state" doc:"the state of the case: running, or executing once approved; an ended one is completed, rejected, refused, withdrawn, cancelled, revoked, lapsed or terminated"`
 	StateName     string                `json:"state_name,omitempty" doc:"the state in the Chinese words of its procedure"`
 	EndCause      procedure.EndCause    `json:"end_cause,omitempty" doc:"the reason why the case has ended, if the state does not tell it: approved work was finished early, or delisted by a revision of the list, or a vote had no_quorum, or a refusal of work was set_aside"`
-	EndName       string                `json:"end_name,omitempty" doc:"the text that pages show in place of state_name: end_cause in words, a plainer name of the state, or that a withdrawn case waits for its payment"`
+	EndName       string                `json:"end_name,omitempty" doc:"the text that pages show in place of state_name: end_cause in words, a plainer name of the state, or that a stopped case waits for its payment"`
 	Result        string                `json:"result,omitempty" doc:"the outcome of the case in words, once there is one"`
 	ResultIsWrong bool                  `json:"result_is_wrong,omitempty" doc:"whether the result quotes a value that result_note corrects"`
 	ResultNote    string                `json:"result_note,omitempty" doc:"a note to be shown with the result: a correction or a ruling has followed the end of the case"`

@@ -179,7 +179,7 @@ func warnOfSilence(b *procedure.Brief, h procedure.History, events []procedure.E
 			return err
 		}
 		isSilent[closed.Task] = closed.Reason() == procedure.DropSilent || closed.Cause.IsCutOff()
-		if closed.Cause.IsCutOff() {
+		if closed.Cause.IsCutOff() || closed.Why == procedure.WhyUnreached {
 			word = procedure.Unanswered
 		}
 	}

@@ -420,7 +420,7 @@ func (d *Definition) CheckVacancies(held func(procedure.Role) bool) []Flaw {
 			continue
 		}
 		role := d.Seat(*who).Role
-		headActs := l.Ask != nil && l.Ask.fallsToDirector() && held(procedure.CommunityDirector)
+		headActs := l.Ask != nil && d.fallsToHead(l.Ask) && slices.ContainsFunc(role.Heads(), held)
 		if !held(role) && !headActs {
 			c.locateAtLine(*l)
 			c.addVacancy(&c.flaws, "seat.vacant", "%s尚无人担任%s，请先设置任职或更换岗位",

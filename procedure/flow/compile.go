@@ -105,7 +105,7 @@ func (d *Definition) compileStage(list []Line, index int, around []Line) procedu
 		Pays:       d.compilePayment(stage.Payment),
 	}
 
-	out.Seat.OrHead = stage.fallsToDirector()
+	out.Seat.OrHead = d.fallsToHead(stage)
 	out.Excludes, out.OtherLeader = d.recusedParties(out.Seat), d.keepsLeadersRequests(out.Seat)
 	out.Judges = stage.Who.Leader != "" // nobody is his own leader
 	if stage.Sign == procedure.Single && (d.mayAskSeveral(stage.Who) || stage.System != "") {

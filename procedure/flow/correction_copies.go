@@ -45,7 +45,7 @@ func (tr *tracer) traceCopy(l Line, was, is Values, s *stretch) {
 // isFor reports whether the corrected line addresses a holder.
 func (q requotedCopy) isFor(to procedure.Holder) bool {
 	role := q.line.Copy.Who.Role
-	return (role == "" || role == to.Role || to.Role == procedure.HeadAt(role.Level())) &&
+	return (role == "" || role == to.Role || slices.Contains(role.Heads(), to.Role)) &&
 		(q.units == nil || slices.Contains(q.units, to.Unit))
 }
 

@@ -22,7 +22,7 @@ func (d *Definition) Warnings(staff Staffing) []Flaw {
 			c.warnAboutMisleadingLabels(*l)
 			c.warnAboutUndeclaredPayment(*l)
 			c.warnAboutHiddenPapers(*l)
-			if !l.Ask.fallsToDirector() {
+			if !d.fallsToHead(l.Ask) {
 				c.warnAboutRarePost(d.postOf(l.Ask.Who), staff)
 			}
 			c.warnAboutBlockedPeriods(*l)

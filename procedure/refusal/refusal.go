@@ -37,7 +37,7 @@ var (
 	Street      = procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtStreets}
 )
 
-var departmentClerk = procedure.Seat{Role: procedure.DepartmentClerk, Where: procedure.AtTarget}
+var departmentClerk = procedure.Seat{Role: procedure.DepartmentClerk, Where: procedure.AtTarget, OrHead: true}
 
 // shown are the fields that every task shows.
 var shown = []string{"matter", "department", "demanded", "reason", "remark"}
@@ -175,11 +175,11 @@ type Facts struct {
 	IsByStreet bool `json:"by_street,omitempty"`
 }
 
-// ForAssigner returns a stage of the assigner with the post that answers for it. A street's office for communities
-// does, or its head if that office is vacant.
+// ForAssigner returns a stage of the assigner with the post that answers for it. In a street that is its office for
+// communities.
 func (f Facts) ForAssigner(s procedure.Stage) procedure.Stage {
 	if f.IsByStreet {
-		s.Seat, s.Fallback = Street, procedure.StreetHead
+		s.Seat.Role, s.Seat.Where = Street.Role, Street.Where
 	}
 	return s
 }

@@ -58,12 +58,6 @@ func (r *Reader) Holders(ctx context.Context, q record.HolderQuery) ([]procedure
 	holders := make([]procedure.Holder, len(units))
 	for i, u := range units {
 		holders[i] = procedure.Holder{Unit: u.Code, UnitName: u.Name, Role: q.Seat.Role, RoleName: named.RoleName}
-		if !q.Seat.OrHead {
-			continue
-		}
-		if holders[i], err = r.postOrHead(ctx, holders[i], q.Day); err != nil {
-			return nil, err
-		}
 	}
 
 	return r.expandToPeople(ctx, q, holders)

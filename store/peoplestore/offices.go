@@ -32,17 +32,6 @@ func (r *Reader) officeHolders(
 	return holders, nil
 }
 
-// postOrHead returns the head of the post's unit if the post is vacant and the head's is not. Otherwise it
-// returns the post.
-func (r *Reader) postOrHead(ctx context.Context, post procedure.Holder, day string) (procedure.Holder, error) {
-	for _, h := range []procedure.Holder{post, post.HeadOfUnit()} {
-		if manned, err := r.Manned(ctx, h, day); err != nil || manned {
-			return h, err
-		}
-	}
-	return post, nil
-}
-
 // carries returns the SQL condition that a row of the table posts carries a role, as record.Post.Carries does. role is
 // an SQL expression.
 func carries(role string) string {

@@ -243,6 +243,9 @@ func Full(number string) *Script {
 	})
 
 	script.Add(procedure.RegisterEntered, engine, "", PartnersRow("结对中"))
+	script.Add(procedure.CaseStopped, engine, "", procedure.Closed{
+		Outcome: procedure.Outcome{State: procedure.Lapsed},
+	})
 	script.Add(procedure.CaseWithdrawn, Initiator, "", procedure.Closed{
 		Outcome: procedure.Outcome{State: procedure.Cancelled},
 	})

@@ -41,6 +41,8 @@ func (c *Case) checkCommon() {
 			c.checkOwnRequest(e, a)
 			c.checkLateness(e, a)
 			c.checkPostTitle(e)
+		case procedure.TaskClosed:
+			c.checkSilence(e)
 		case procedure.TaskUrged:
 			c.checkUrge(e)
 		case procedure.StageLeft:
@@ -55,6 +57,19 @@ func (c *Case) checkCommon() {
 		case procedure.CaseClosed:
 			c.checkClosed(e)
 		}
+	}
+}
+
+// checkSilence: nobody is silent who was not told. A task that nobody could answer is not recorded as unanswered, and
+// its stage ends only if silence costs the unit no right.
+func (c *Case) checkSilence(e cases.EventView) {
+	var closed procedure.Dropped
+	c.Decode(e.Data, &closed)
+	if closed.Cause != procedure.DropSilent {
+		return
+	}
+	if t := c.TaskByID(closed.Task); t.Unmanned && (closed.Why == procedure.WhySilent || c.Stage(t.Stage).MustReach) {
+		c.Failf("silence.untold", "%s ends against %s, whom nothing has reached", t.Title, t.Holder.Post())
 	}
 }
 

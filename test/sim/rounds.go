@@ -212,6 +212,7 @@ func (a *RoundAudit) openSeat(e cases.EventView) {
 	case a.takenBack != nil && a.takenBack.holder.IsSame(p.Holder): // he may have got the task from somebody else
 		s.Unit = a.takenBack.Unit
 		a.takenBack = nil
+	case post.User == "" && a.C.Stage(p.Stage).FallsToHead() && slices.Contains(rule.Role.Heads(), post.Role):
 	case post.Role != rule.Role || post.User != "":
 		a.Failf("asked", "%s is given to %s", p.Title, post.Post())
 	}

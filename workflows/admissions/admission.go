@@ -244,7 +244,7 @@ func (c admissionCase) notifyLeftOutCommunities() {
 		if slices.Contains(c.removedPayees(), unit) {
 			consequence = "，无需继续开展；已开展的，请在经费拨付后确认"
 		}
-		for _, holder := range c.Seats().Holders(admission.Target(), unit) {
+		for _, holder := range c.Seats().Recipients(admission.Target(), unit) {
 			isMergedIntoAdmitted := slices.Contains(c.facts.Communities, holder.Unit)
 			if !c.IsOver() && !isMergedIntoAdmitted {
 				c.CopyToHolder(holder, "准入的范围不含"+holder.UnitName+consequence)

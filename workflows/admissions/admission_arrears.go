@@ -52,6 +52,11 @@ func reasonOf(end procedure.Outcome) string { return cmp.Or(end.Brief, end.Resul
 // fundUnadmittedEmergency stops the approval and the work, unless an earlier pass has, and asks the applicant to pay.
 func (c admissionCase) fundUnadmittedEmergency() {
 	c.Corrections().StopCatchingUp()
+	if !c.run.isEndRecorded && c.UsesNewPath(gate.StopIsRecorded) {
+		c.run.isEndRecorded = true
+		c.Record(procedure.CaseStopped, procedure.SystemEngine, procedure.Closed{Outcome: *c.run.unadmitted})
+	}
+
 	if !c.run.stopped {
 		for _, name := range []string{admission.EmergencyClock, admission.AcceptanceClock, admission.DecisionClock} {
 			c.StopClock(c.RunningClock(name))

@@ -27,6 +27,7 @@ type execution struct {
 	stopped bool     // the communities have been told that the emergency has ended early
 	// how the emergency ends once it is paid, if it has lapsed or was turned down, given up or withdrawn
 	unadmitted    *procedure.Outcome
+	isEndRecorded bool          // an event says that the case is open only for its payment
 	withdrawn     bool          // it was withdrawn after the handovers had begun
 	lastReports   int           // the open rounds of askForLastReport
 	payableFrom   calendar.Date // see fundingDay

@@ -72,7 +72,7 @@ func (c admissionCase) copyToEach(why string, holders []procedure.Holder, seats 
 	}
 
 	for _, seat := range seats {
-		tell(c.Seats().Holders(seat, ""))
+		tell(c.Seats().Recipients(seat, ""))
 	}
 	tell(holders)
 }

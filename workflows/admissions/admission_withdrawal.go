@@ -20,6 +20,7 @@ func (c admissionCase) deferWithdrawal(end procedure.Outcome) bool {
 		return false
 	}
 
+	c.run.isEndRecorded = true
 	hasRunToEnd := c.run.ended || (c.run.funded && c.isPastLastDay())
 	if c.run.unadmitted != nil || c.run.revoked || hasRunToEnd {
 		return true

@@ -32,3 +32,10 @@ func (c refusalCase) collectAcknowledgements() procedure.Outcome {
 	)
 	return refusalStands("已拒绝，各方已阅")
 }
+
+// formerStreetStage returns a stage of the assigner for which the case looks up the street's office in a step of its
+// own, as earlier releases did.
+func formerStreetStage(s procedure.Stage) procedure.Stage {
+	s.Seat, s.Fallback = refusal.Street, procedure.StreetHead
+	return s
+}

@@ -8,6 +8,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/refusal"
 	"gongzhi/workflows/caserun"
+	"gongzhi/workflows/gate"
 )
 
 // Refusal is the workflow in which a community refuses work that was handed down without approval. The community gets
@@ -77,7 +78,8 @@ func (c refusalCase) hearAssigner(isReplaced func() bool) procedure.Outcome {
 }
 
 // awaitResponse keeps the task of the unit that handed the work down open for the period of objections. The case waits
-// for that period and not for the unit, so silence is no delay.
+// for that period and not for the unit, so silence is no delay. If the task has reached nobody by then, it stays open
+// until somebody has answered.
 func (c refusalCase) awaitResponse(isReplaced func() bool) (answer procedure.Answer) {
 	stage, span := refusal.Response, refusal.ObjectionPeriod
 	period := c.StartClock(stage.OptionalDuring, "异议期", span, stage.Basis)
@@ -85,20 +87,23 @@ func (c refusalCase) awaitResponse(isReplaced func() bool) (answer procedure.Ans
 		return procedure.NoAnswer
 	}
 
+	var round *caserun.Round
 	isEnded := false
 	hasEnded := func() bool { return isEnded || isReplaced() }
 	c.Together(
 		func(lane caserun.Case) {
 			lane.Deadlines().AwaitAnswerPeriod(period, hasEnded)
-			isEnded = true
-			c.ReplyAfterRoundsClose()
+			if hasEnded() || !lane.AwaitsUnreached(round) {
+				isEnded = true
+				c.ReplyAfterRoundsClose()
+			}
 		},
 		func(lane caserun.Case) {
 			// The task names the last day, so it is given anew if a suspension moves that day.
 			for asks := true; asks; {
 				day := period.Deadline().Day
 				hasMoved := func() bool { return period.Deadline().Day != day }
-				answer = lane.Decide(stage, c.askAssigner(), caserun.For(c.facts.Department),
+				answer = lane.Decide(stage, c.askAssigner(), caserun.For(c.facts.Department), caserun.Tracking(&round),
 					caserun.About("如有异议，请于"+day.Long()+"前提出"),
 					caserun.Until(func() bool { return hasEnded() || hasMoved() }), caserun.WithCloseReason("异议期已结束"))
 				asks = answer == procedure.NoAnswer && hasMoved() && !hasEnded() && !c.IsOver()
@@ -111,6 +116,9 @@ func (c refusalCase) awaitResponse(isReplaced func() bool) (answer procedure.Ans
 
 // askAssigner gives a stage to the post that answers for the unit that handed the work down.
 func (c refusalCase) askAssigner() caserun.Option {
+	if c.facts.IsByStreet && (c.facts.Has(refusal.OnlyAcknowledged) || !c.UsesNewPath(gate.StreetIsAskedLikeOthers)) {
+		return caserun.Edited(formerStreetStage)
+	}
 	return caserun.Edited(c.facts.ForAssigner)
 }
 

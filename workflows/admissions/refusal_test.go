@@ -27,8 +27,14 @@ func refusalScripts() []wt.Script {
 	dispute := wt.Says("2026-09-08 10:00", refusal.Response.Name, refusal.Dispute, wt.Clerk)
 	silent := script("refusal-silent")
 	silent.Until = "2026-09-14 09:00"
+	clerkless := script("refusal-to-head")
+	clerkless.Vacant, clerkless.Until = "XW-TJJ/"+string(procedure.DepartmentClerk), silent.Until
+	unreached := script("refusal-unreached", wt.Says("2026-10-12 10:00", refusal.Response.Name, refusal.Stop, wt.Clerk))
+	unreached.Vacant = "XW-TJJ"
 	return []wt.Script{
 		silent,
+		clerkless,
+		unreached,
 		script("refusal-suspended",
 			wt.Does("2026-09-08 10:00", "", wt.Suspending),
 			wt.Does("2026-09-21 10:00", "", wt.Continuing),

@@ -103,6 +103,7 @@ func (c Case) chooseWhomToAsk(stage *procedure.Stage, ask *askOptions) {
 	if stage.Fallback != "" {
 		stage.Seat = c.chooseSeat(*stage)
 	}
+	stage.Seat.OrHead = stage.FallsToHead()
 }
 
 // returnToPresent stops the lane from reusing an earlier pass of its section (see IsCatchingUp). A due day that was
@@ -526,6 +527,10 @@ func (c Case) fireAlarm(r *Round, a procedure.Alarm) {
 	if !r.stage.HasReminders() && c.UsesNewPath(gate.NoRemindersOfOptionalStage) {
 		return
 	}
+
+	isRed := a.Rung == procedure.RungRed
+	endsStage := isRed && r.stage.Silence != procedure.Duty
+	staysOpen := endsStage && r.stage.MustReach && c.AwaitsUnreached(r)
 	for _, t := range r.tasks {
 		if !t.isLive() {
 			continue
@@ -535,16 +540,35 @@ func (c Case) fireAlarm(r *Round, a procedure.Alarm) {
 			continue
 		}
 		c.emit(c.ctx, procedure.TaskReminded, procedure.SystemClock, "", p)
-		if a.Rung == procedure.RungRed && r.stage.Silence == procedure.Duty && c.facts.Urgent {
+		if isRed && !endsStage && c.facts.Urgent {
 			c.escalateAtOnce(t)
 		}
-		if a.Rung == procedure.RungRed && r.stage.Silence != procedure.Duty {
-			dropped := t.close(procedure.DropSilent, procedure.WhySilent)
-			t.state, t.answer = taskSilent, procedure.Silent
-			c.emit(c.ctx, procedure.TaskClosed, procedure.SystemClock, "", dropped)
+		if endsStage && (!staysOpen || !t.unmanned) {
+			c.closeUnanswered(t)
 		}
 	}
-	if a.Rung == procedure.RungRed && r.stage.Silence != procedure.Duty {
-		r.waiting = nil // the step ends: nobody else's turn comes
+
+	if endsStage {
+		r.waiting = nil // nobody else's turn comes
 	}
+	if staysOpen {
+		r.stage.Silence = procedure.Duty
+	}
+}
+
+// closeUnanswered closes a task whose period has ended.
+func (c Case) closeUnanswered(t *task) {
+	why := procedure.WhySilent
+	if t.unmanned {
+		why = procedure.WhyUnreached
+	}
+	dropped := t.close(procedure.DropSilent, why)
+	t.state, t.answer = taskSilent, procedure.Silent
+	c.emit(c.ctx, procedure.TaskClosed, procedure.SystemClock, "", dropped)
+}
+
+// AwaitsUnreached reports whether r outlasts its period, because nobody can answer one of its tasks. r may be nil.
+func (c Case) AwaitsUnreached(r *Round) bool {
+	isUnreached := func(t *task) bool { return t.isLive() && t.unmanned }
+	return r != nil && slices.ContainsFunc(r.tasks, isUnreached) && c.UsesNewPath(gate.PeriodAwaitsUnreached)
 }

@@ -73,7 +73,7 @@ func (c Case) CopyTo(why string, seat procedure.Seat, target string) {
 	if c.IsOver() {
 		return
 	}
-	for _, h := range c.Seats().Holders(seat, target) {
+	for _, h := range c.Seats().Recipients(seat, target) {
 		c.once("copy "+h.Unit+"/"+string(h.Role)+"/"+why, func() { c.CopyToHolder(h, why) })
 	}
 }
@@ -81,6 +81,13 @@ func (c Case) CopyTo(why string, seat procedure.Seat, target string) {
 // CopyToHolder sends the case for information to one holder. Unlike CopyTo it does so in every pass of a section.
 func (c Case) CopyToHolder(h procedure.Holder, why string) {
 	c.sendCopyTo(c.ctx, h, why, procedure.SystemEngine, "")
+}
+
+// Recipients returns who gets a copy for a seat today: its holders, and the unit's head for a vacant post.
+func (c Seats) Recipients(seat procedure.Seat, target string) []procedure.Holder {
+	seat.OrHead = true
+	p, _ := c.resolvePlan(activities.PlanRequest{Seat: seat, Target: target, People: true, IsCopy: true}, "抄送")
+	return p.Holders
 }
 
 // Holders returns who holds a seat today. target is the unit of a seat at AtTarget.

@@ -8,7 +8,7 @@ func (c Case) Order(what string, seat procedure.Seat, target string) {
 	if c.IsOver() {
 		return
 	}
-	for _, h := range c.Seats().Holders(seat, target) {
+	for _, h := range c.Seats().Recipients(seat, target) {
 		c.once("order "+h.Unit+"/"+string(h.Role)+"/"+what, func() {
 			id := procedure.CopyID(c.filing.Case, c.nextSeq())
 			c.addCopy(id, h)

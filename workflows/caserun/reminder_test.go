@@ -285,6 +285,49 @@ func TestEmptyPost_WhenItsTurnComes(t *testing.T) {
 	require.Equal(t, "2026-09-07 10:00", wt.When(c.Of(procedure.TaskUnmanned)[0]))
 }
 
+// hearing returns a stage of both streets that silence ends.
+func hearing() procedure.Stage {
+	stage := wt.TrialStage("hearing", streetSeat, procedure.Collect)
+	stage.Silence = procedure.Noted
+	return stage
+}
+
+func TestEmptyPost_TheHeadIsAskedWhereSilenceEndsTheStage(t *testing.T) {
+	c := wt.NewParallel(t)
+	c.Vacant["XW-02/"+string(procedure.StreetOffice)] = true
+
+	c.Trial(wt.Deciding(hearing()))
+
+	require.Equal(t, procedure.StreetOffice, c.OpenedAt("hearing", "XW-01")[0].Holder.Role)
+	require.Equal(t, procedure.StreetHead, c.OpenedAt("hearing", "XW-02")[0].Holder.Role)
+	require.Zero(t, c.Count(procedure.TaskUnmanned))
+}
+
+func TestEmptyUnit_IsNotRecordedAsSilent(t *testing.T) {
+	c := wt.NewParallel(t)
+	c.Vacant["XW-02"] = true
+
+	c.Trial(wt.Deciding(hearing()))
+
+	closed := c.Of(procedure.TaskClosed)
+	require.Equal(t, procedure.WhySilent, wt.Payload[procedure.Dropped](closed[0]).Why)
+	require.Equal(t, procedure.WhyUnreached, wt.Payload[procedure.Dropped](closed[1]).Why)
+	require.NotContains(t, wt.One[procedure.Left](c, procedure.StageLeft).Text, procedure.WhySilent)
+}
+
+func TestEmptyUnit_KeepsItsRightToAnswer(t *testing.T) {
+	c := wt.NewParallel(t)
+	c.Vacant["XW-02"] = true
+	stage := hearing()
+	stage.MustReach = true
+	c.Say("2027-03-01 10:00", "hearing", wt.Street("XW-02"), procedure.Agree, "")
+
+	c.Trial(wt.Deciding(stage))
+
+	require.Equal(t, c.OpenedAt("hearing", "XW-01")[0].Task, wt.One[procedure.Dropped](c, procedure.TaskClosed).Task)
+	require.Equal(t, "2027-03-01 10:00", wt.When(c.Of(procedure.StageLeft)[0]))
+}
+
 func TestNoPostAnywhere_TheCaseWaits(t *testing.T) {
 	c := wt.NewParallel(t)
 	nobody := wt.TrialStage("a", procedure.Seat{Role: procedure.Auditor, Where: procedure.AtDistrict}, procedure.All)

@@ -278,7 +278,7 @@ func (r *Round) summary(count map[procedure.Answer]int) string {
 		n := count[o.Answer]
 		delete(count, o.Answer)
 		word := o.Word()
-		if o.Answer == procedure.Silent && r.wasCutOff() {
+		if o.Answer == procedure.Silent && (r.wasCutOff() || r.wasUnreached()) {
 			word = procedure.Unanswered
 		}
 
@@ -292,6 +292,11 @@ func (r *Round) summary(count map[procedure.Answer]int) string {
 	}
 
 	return strings.Join(parts, "，")
+}
+
+// wasUnreached reports whether a task was closed at its deadline while nobody could answer it.
+func (r *Round) wasUnreached() bool {
+	return slices.ContainsFunc(r.tasks, func(t *task) bool { return t.state == taskSilent && t.unmanned })
 }
 
 // implicitOptions are the answers that can occur although a stage does not offer them.

@@ -29,8 +29,11 @@ func (p *simulation) applyRecordedHolders(r activities.PlanRequest, plan activit
 			plan.Merged = false
 		}
 
+		isAsked := func(h procedure.Holder) bool {
+			return h.IsSame(o.Holder) || (r.Seat.OrHead && h.User == "" && h.Unit == o.Holder.Unit)
+		}
 		if r.Seat.Where == procedure.AtCommunities && o.Recused == nil && o.Added == "" &&
-			!slices.ContainsFunc(plan.Holders, o.Holder.IsSame) {
+			!slices.ContainsFunc(plan.Holders, isAsked) {
 			plan.Holders = append(plan.Holders, o.Holder)
 			slices.SortFunc(plan.Holders, func(a, b procedure.Holder) int { return strings.Compare(a.Unit, b.Unit) })
 			plan.Unmanned = nil

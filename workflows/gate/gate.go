@@ -52,6 +52,7 @@ const (
 	PauseHasRealDays              ID = "a pause has the real days of its steps"               // 9e1747a
 	ConfirmationHasDeadline       ID = "a confirmation has a deadline"                        // 4383fa5
 	BackfillIsCopied              ID = "a backfilled answer is copied to the superior"        // 4383fa5
+	PeriodAwaitsUnreached         ID = "a period awaits a unit that nothing has reached"      // next
 )
 
 // The gates of definitions.
@@ -80,6 +81,8 @@ const (
 	AddedCommunitiesAreHeard          ID = "added communities are heard"            // 4383fa5
 	LapseIsAnnounced                  ID = "the lapse of an emergency is announced" // 4383fa5
 	ManyOpenReportsStayInJournal      ID = "many open reports stay in the journal"  // next
+	StreetIsAskedLikeOthers           ID = "a street is asked like a department"    // next
+	StopIsRecorded                    ID = "the stop of an emergency is recorded"   // next
 )
 
 // The gates of polls.

@@ -304,6 +304,7 @@ func (c flowCase) runStageLine(
 	if c.wouldSilenceConsent(line, values) {
 		stage.Silence = procedure.Duty
 	}
+	stage.MustReach = stage.FallsToHead() && (s.Coauthor || c.flow.EffectOfSilence(line.Name, values).Ends)
 
 	switch {
 	case s.On != "": // a correction may have led back here after the clock was stopped

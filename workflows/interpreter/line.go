@@ -156,7 +156,7 @@ func (c flowCase) watchClock(clock *caserun.Clock, running flow.Clock) {
 	c.Deadlines().Watch(clock, func(late caserun.Case) {
 		running = *cmp.Or(c.flow.Clock(running.Name), &flow.Clock{})
 		if running.Late != nil {
-			late.CopyTo(running.Late.Why, c.flow.CopySeat(running.Late.Who), "")
+			late.CopyTo(running.Late.Why, c.flow.Seat(running.Late.Who), "")
 		}
 		if running.Lapses != "" {
 			c.End(procedure.Outcome{State: procedure.Lapsed, Result: running.Lapses}, procedure.SystemClock)
@@ -195,7 +195,7 @@ func (c flowCase) runCopyLine(to flow.Copy, values flow.Values) {
 		}
 		return
 	}
-	seat, target := c.flow.CopySeat(to.Who), ""
+	seat, target := c.flow.Seat(to.Who), ""
 	if seat.Where == procedure.AtTarget {
 		named := values.Get(to.Who.At).Holders[0]
 		target = named.Unit

@@ -189,7 +189,9 @@ func (a *attempt) recordedAddressees(r activities.PlanRequest) (holders []proced
 			break
 		}
 		to := payload[procedure.Copied](e).To
-		standsIn := r.Seat.OrHead && to.Role == procedure.HeadAt(r.Seat.Role.Level())
+		isUnitTold := slices.ContainsFunc(holders, func(h procedure.Holder) bool { return h.Unit == to.Unit })
+		mayStandIn := r.Seat.OrHead && !isUnitTold && (holders == nil || r.Seat.Where != procedure.AtDistrict)
+		standsIn := mayStandIn && slices.Contains(r.Seat.Role.Heads(), to.Role)
 		isOtherRole := to.Role != r.Seat.Role && to.Role != "" && !standsIn
 		isOtherTarget := r.Target != "" && len(holders) > 0 && to.Unit != holders[0].Unit
 		if slices.Contains(holders, to) || isOtherRole || isOtherTarget {

@@ -71,7 +71,7 @@ func (c *Harness) Holders(_ context.Context, q record.HolderQuery) ([]procedure.
 }
 
 func (c *Harness) Manned(_ context.Context, h procedure.Holder, _ string) (bool, error) {
-	return !c.Vacant[h.Unit], nil
+	return !c.Vacant[h.Unit] && !c.Vacant[h.Unit+"/"+string(h.Role)], nil
 }
 
 func (c *Harness) Calendar(context.Context, string) (*calendar.Calendar, error) {

@@ -18,7 +18,7 @@ type Script struct {
 	Fake         Fake   // nil: the family's
 	ChildRefusal string // why the first other case cannot be opened
 	Street       string // the one above the communities concerned; empty: both
-	Vacant       string // a unit in whose posts nobody works
+	Vacant       string // a unit in whose posts nobody works, or one post as unit/role
 }
 
 // Scene is what people do at one moment.

@@ -70,7 +70,8 @@ func transcriptLine(e procedure.Event) string {
 		return "阶段 " + Payload[procedure.Phased](e).Text
 	case procedure.CaseClosed:
 		return "办结 " + Payload[procedure.Closed](e).Outcome.Result
-	case procedure.ChildOpened, procedure.ChildRefused, procedure.ChildEnded, procedure.AmendmentOpened:
+	case procedure.ChildOpened, procedure.ChildRefused, procedure.ChildEnded, procedure.AmendmentOpened,
+		procedure.CaseStopped:
 		text, _ := e.Text()
 		return text
 	case procedure.StageEntered, procedure.ClockStopped, procedure.WaitOpened, procedure.WaitClosed:

@@ -219,7 +219,7 @@ func describeOutcome(t cases.TaskView) string {
 		return answerLabel(t) + "：" + t.WhyClosed
 	}
 	if t.State == record.TaskClosed && t.Unmanned {
-		return answerLabel(t) + "：到期时该岗位无人可办"
+		return answerLabel(t) + "：" + procedure.WhyUnreached
 	}
 	return cmp.Or(t.Label, t.WhyClosed)
 }

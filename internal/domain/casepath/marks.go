@@ -139,7 +139,7 @@ func (p *Path) markStep(s procedure.GraphStep) *procedure.StepMark {
 	case !v.stands():
 		mark.State, mark.Day = procedure.MarkStopped, dayOf(v.left)
 		hasGoneOn := p.closed == nil || p.closed.step != "" || p.placeOf(p.last) > p.placeOf(s.ID)
-		mark.Unneeded = hasGoneOn && !v.isSilent && !isReturning
+		mark.Unneeded = hasGoneOn && !v.isSilent && !isReturning && !p.isStopped
 	case s.Kind == procedure.StepWait: // what ends at midnight has not taken the next day
 		mark.State, mark.Day = procedure.MarkDone, max(mark.From,
 			calendar.DateOf(procedure.LastMoment(v.endedAt())).String())
@@ -227,7 +227,7 @@ func (p *Path) markPhases(g *procedure.Graph) {
 	reached, last := -1, p.furthestBesideLast()
 	for i := range g.Phases {
 		phase := &g.Phases[i]
-		phase.State = stateOfPastPhase(g, phase.Name)
+		phase.State = p.stateOfPastPhase(g, phase.Name)
 		for _, s := range g.Steps {
 			if s.Phase != phase.Name || s.Optional || s.Mark.From == "" {
 				continue
@@ -273,8 +273,12 @@ func (p *Path) furthestBesideLast() string {
 
 // stateOfPastPhase returns the state of a phase that the case has left. It is done only if all its steps
 // that were needed are.
-func stateOfPastPhase(g *procedure.Graph, phase string) string {
+func (p *Path) stateOfPastPhase(g *procedure.Graph, phase string) string {
 	state := procedure.MarkUnneeded
+	if p.isStopped {
+		state = procedure.MarkUnfinished
+	}
+
 	for _, s := range g.Steps {
 		switch {
 		case s.Phase != phase || s.Optional || s.Kind == procedure.StepEnd:

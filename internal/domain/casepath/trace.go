@@ -56,7 +56,7 @@ type Path struct {
 	returned    *procedure.Answered // the answer that has returned the case, until it is known to which step
 	isGoingBack bool                // a correction has changed the path, and no step has been entered since
 
-	isWithdrawn bool // the case has stayed open after its withdrawal
+	isStopped bool // the case has stayed open for its payment after its work has ended
 }
 
 // visit sums up the rounds of one step.
@@ -167,8 +167,8 @@ func (p *Path) addEvent(e procedure.Event) error {
 		return handle(e, p.noteChild)
 	case procedure.CaseClosed:
 		return handle(e, p.close)
-	case procedure.CaseWithdrawn:
-		p.isWithdrawn = true
+	case procedure.CaseWithdrawn, procedure.CaseStopped:
+		p.isStopped = true
 	case procedure.CaseCorrected:
 		return handle(e, p.noteCorrection)
 	case procedure.CaseMigrated:
@@ -336,7 +336,7 @@ func (p *Path) noteChild(_ procedure.Event, child procedure.Child) {
 func (p *Path) close(e procedure.Event, closed procedure.Closed) {
 	state := closed.Outcome.State
 	p.closed = &closing{event: e, state: state, cause: closed.Outcome.KnownCause()}
-	if isEarly := p.openStages > 0 || e.Actor.User != "" || p.isWithdrawn; isEarly {
+	if isEarly := p.openStages > 0 || e.Actor.User != "" || p.isStopped; isEarly {
 		return
 	}
 

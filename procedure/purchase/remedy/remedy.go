@@ -272,6 +272,7 @@ var (
 		Within:     procedure.Workdays("complaint_reply"),
 		RemindDays: 1,
 		Silence:    procedure.Noted,
+		MustReach:  true,
 		Options: procedure.DoneElsewhere([]procedure.Option{{
 			Answer:  procedure.Submit,
 			Label:   "提交说明",

@@ -126,6 +126,30 @@ func TestASilentDepartmentEndsARefusalWithoutADelay(t *testing.T) {
 	})
 }
 
+func TestARefusalReachesTheHeadOrWaitsForSomebody(t *testing.T) {
+	t.Parallel()
+	sim.InCalmDistrict(t, func(w *sim.World) {
+		head := sim.AppointOnly(w, sim.StatisticsBureau, procedure.DepartmentHead)
+		before := refuse(w, "0101", sim.StatisticsBureau)
+		sim.DismissAll(w, sim.StatisticsBureau, procedure.DepartmentClerk)
+		after := refuse(w, "0101", sim.StatisticsBureau)
+		for _, c := range []*sim.Case{before, after} {
+			require.True(t, head.Get("/tasks?box=todo").Must().Mentions(c.Number))
+		}
+		passWorkingDays(w, 4)
+		requireTold(t, "请停止布置", head)
+
+		sim.DismissAll(w, sim.StatisticsBureau, procedure.DepartmentHead)
+		c := refuse(w, "0101", sim.StatisticsBureau)
+		passWorkingDays(w, 10)
+		require.True(t, c.Case.Unmanned)
+
+		successor := w.Appoint(sim.StatisticsBureau, procedure.DepartmentHead)
+		sim.SendAnswer(c, "response", refusal.Stop, sim.Reply{By: successor}).Must()
+		require.Contains(t, c.Case.Result, "已停止布置")
+	})
+}
+
 func TestTheOfficeRulesOnAnObjectionToARefusal(t *testing.T) {
 	t.Parallel()
 	sim.InCalmDistrict(t, func(w *sim.World) {

@@ -119,7 +119,7 @@ func (c *caseRecord) readCaseEvent(e cases.EventView, p payload) bool {
 	switch e.Type {
 	case "case.started", "case.phased", "stage.left", "clock.started", "clock.redated", "notice.posted",
 		"list.published", "letter.issued":
-	case "case.withdrawn": // the case stays open, and the tasks that it ends have events of their own
+	case "case.withdrawn", "case.stopped": // the case stays open, and the tasks that it ends have events of their own
 	case "case.closed":
 		c.closed = e.At
 	case "case.suspended", "case.continued":

@@ -47,6 +47,7 @@ export const payloadOf = (e: EventView) => (e.data ?? {}) as Payload;
 /** What the system records as the result of people's acts. */
 const results = [
   "case.closed",
+  "case.stopped",
   "case.joined",
   "case.migrated",
   "notice.posted",

@@ -179,7 +179,7 @@ func TestTheBellCountsATaskOnce(t *testing.T) {
 	require.Equal(t, 1, strings.Count(c.Do(http.MethodGet, "/me/messages", nil).Body.String(), `"unread":true`))
 	w.TaskID = "XW-ZR-2026-014.9"
 	w.Urged("member", "XW-ZR-2026-014", "another task")
-	require.Equal(t, 2, bell())
+	require.Equal(t, 1, bell(), "a case counts once")
 }
 
 func TestTheSecondPersonIsAnotherPerson(t *testing.T) {

@@ -74,7 +74,7 @@ func TestPlansOfTheDesk(t *testing.T) {
 		},
 		"unread": {
 			read:      func() error { _, err := reader.UnreadMessages(ctx, "a"); return err },
-			want:      "COVERING INDEX deliveries_unread",
+			want:      "INDEX deliveries_unread",
 			forbidden: unbounded,
 		},
 		"waits": {

@@ -76,7 +76,7 @@ func testChannelOutage(t *testing.T, b storetest.Bundle) {
 
 	messages, err := b.Messages(t.Context(), "li", false, "", 0)
 	require.NoError(t, err)
-	require.NoError(t, b.MarkMessagesRead(t.Context(), "li", messages.Items[0].ID, storetest.Now))
+	require.NoError(t, b.MarkMessagesRead(t.Context(), "li", messages.Items[0].ID, "", storetest.Now))
 	require.Equal(t, 1, countFailed(), "the figure also counts a failed mail that is not needed any more")
 
 	appendOpenCase(t, b, "XW-ZR-2026-003")

@@ -35,11 +35,16 @@ func appendOpenCase(t *testing.T, b storetest.Bundle, number string) {
 	storetest.AppendAll(t, b, s)
 }
 
-func countUnread(t *testing.T, b storetest.Bundle, user string) int {
+func countUnread(t *testing.T, b storetest.Bundle, user string) (n int) {
 	t.Helper()
-	n, err := b.UnreadMessages(t.Context(), user)
-	require.NoError(t, err)
-	return n
+	for after := ""; ; {
+		page, err := b.Messages(t.Context(), user, true, after, 200)
+		require.NoError(t, err)
+		n += len(page.Items)
+		if after = page.Next; after == "" {
+			return n
+		}
+	}
 }
 
 // staff gives the office li and wang, the street A zhou, and the bureau nobody; sun has filed the cases
@@ -346,8 +351,8 @@ func testReadMessages(t *testing.T, b storetest.Bundle) {
 	require.Equal(t, at.UTC(), *all.Items[0].ReadAt, "when it was first read")
 	require.Equal(t, 4, countUnread(t, b, "li"))
 
-	storetest.Refused(t, b.MarkMessagesRead(ctx, "wang", second.Items[0].ID, at), notifystore.CodeMessage)
-	require.NoError(t, b.MarkMessagesRead(ctx, "li", second.Items[0].ID, at))
+	storetest.Refused(t, b.MarkMessagesRead(ctx, "wang", second.Items[0].ID, "", at), notifystore.CodeMessage)
+	require.NoError(t, b.MarkMessagesRead(ctx, "li", second.Items[0].ID, "", at))
 	require.Equal(t, 1, countUnread(t, b, "li"), "what came in after the one that was seen stays unread")
 	require.Equal(t, 5, countUnread(t, b, "wang"), "another's stay as they are")
 }

@@ -210,6 +210,7 @@ func runSuite(t *testing.T, url func(testing.TB) string) {
 		"Notify/LastingRefusal":       testLastingRefusal,
 		"Notify/FailingChore":         testFailingChore,
 		"Notify/Settle":               testSettle,
+		"Notify/Bell":                 testBell,
 		"Notify/Read":                 testReadMessages,
 		"Notify/Undelivered":          testUndelivered,
 		"Notify/OtherWay":             testUndeliveredOtherWay,

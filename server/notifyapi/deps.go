@@ -61,10 +61,13 @@ type Messages interface {
 	Messages(
 		ctx context.Context, user string, unread bool, after string, limit int,
 	) (record.Page[notify.Delivery], error)
+	BellRows(
+		ctx context.Context, user string, unread bool, after string, limit int,
+	) (record.Page[notify.BellRow], error)
 	// MarkMessageRead and MarkMessagesRead mark messages as read. They return message.not_found for one
 	// that is not the user's.
 	MarkMessageRead(ctx context.Context, user, id string, at time.Time) error
-	MarkMessagesRead(ctx context.Context, user, through string, at time.Time) error
+	MarkMessagesRead(ctx context.Context, user, through, number string, at time.Time) error
 
 	NotifyChoice(ctx context.Context, user string) (notify.Choice, error)
 	SaveNotifyChoice(ctx context.Context, user string, c notify.Choice) error

@@ -1,6 +1,7 @@
 package notifyapi
 
 import (
+	"cmp"
 	"context"
 
 	"gongzhi/internal/access"
@@ -11,30 +12,65 @@ import (
 )
 
 func (s *Service) listMessages(ctx context.Context, in *messagesInput) (*rest.Reply[record.Page[MessageView]], error) {
-	page, err := s.Notifying.Messages.Messages(ctx, access.From(ctx).User.ID, in.Unread, in.After, in.Limit)
-	out := record.Page[MessageView]{Next: page.Next, Items: make([]MessageView, 0, len(page.Items))}
-	for _, d := range page.Items {
-		communities := slicex.Map(d.Message.Ending, func(e notify.Ending) string { return e.Community })
-		out.Items = append(out.Items, MessageView{
-			Communities: communities,
-			Contract:    d.Message.Contract,
-			Page:        d.Message.Page,
-			Tasks:       d.Message.ListedTasks(),
-			Cases:       d.Message.ListedCases(),
-			ID:          d.ID,
-			Kind:        d.Kind,
-			KindTitle:   d.Kind.Title(),
-			Case:        d.Case,
-			Task:        d.Task,
-			Subject:     d.Subject,
-			Text:        d.Text,
-			At:          d.At,
-			Unread:      d.State == notify.Sent,
-			ReadAt:      d.ReadAt,
-		})
+	user := access.From(ctx).User.ID
+	out := record.Page[MessageView]{Items: []MessageView{}}
+	if in.ByCase {
+		page, err := s.Notifying.Messages.BellRows(ctx, user, in.Unread, in.After, in.Limit)
+		out.Items, out.Next = append(out.Items, slicex.Map(page.Items, viewBellRow)...), page.Next
+		return rest.Answer(out), err
 	}
 
+	page, err := s.Notifying.Messages.Messages(ctx, user, in.Unread, in.After, in.Limit)
+	out.Items, out.Next = append(out.Items, slicex.Map(page.Items, viewMessage)...), page.Next
 	return rest.Answer(out), err
+}
+
+func viewMessage(d notify.Delivery) MessageView {
+	return MessageView{
+		Communities: slicex.Map(d.Message.Ending, func(e notify.Ending) string { return e.Community }),
+		Contract:    d.Message.Contract,
+		Page:        d.Message.Page,
+		Tasks:       d.Message.ListedTasks(),
+		Cases:       d.Message.ListedCases(),
+		ID:          d.ID,
+		Kind:        d.Kind,
+		KindTitle:   d.Kind.Title(),
+		Case:        d.Case,
+		Task:        d.Task,
+		Subject:     d.Subject,
+		Text:        d.Text,
+		At:          d.At,
+		Unread:      d.State == notify.Sent,
+		ReadAt:      d.ReadAt,
+	}
+}
+
+func viewBellRow(r notify.BellRow) MessageView {
+	m := r.Newest.Message
+	view := viewMessage(r.Newest)
+	view.Unread = len(r.Unread) > 0
+	view.Row = &BellRowView{
+		Procedure: m.Procedure,
+		Heading:   r.Heading(),
+		Notes:     r.Notes(),
+		Obsolete:  r.IsObsolete,
+	}
+	if !m.Kind.Periodic() {
+		return view
+	}
+
+	for _, l := range m.Lines {
+		view.Row.Lines = append(view.Row.Lines, BellLineView{
+			Case:  l.Case,
+			Page:  l.Page,
+			Title: cmp.Or(l.Title, l.Case),
+			Note:  l.Note(m.Kind),
+		})
+	}
+	for _, n := range m.Rest {
+		view.Row.More += n
+	}
+	return view
 }
 
 func (s *Service) markMessageRead(ctx context.Context, in *rest.IDPath) (*rest.Done, error) {
@@ -44,7 +80,7 @@ func (s *Service) markMessageRead(ctx context.Context, in *rest.IDPath) (*rest.D
 // markMessagesRead marks the caller's in-app messages as read, up to and including the one that the request names.
 func (s *Service) markMessagesRead(ctx context.Context, in *rest.Body[ReadThrough]) (*rest.Done, error) {
 	return &rest.Done{}, s.Notifying.Messages.MarkMessagesRead(ctx, access.From(ctx).User.ID, in.Body.Through,
-		s.Clock.Now())
+		in.Body.Case, s.Clock.Now())
 }
 
 // caseDeliveries lists a visible case's messages with their recipients and times sent and read. It omits addresses,

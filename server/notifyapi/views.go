@@ -5,6 +5,7 @@ import (
 
 	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
+	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
 
@@ -26,6 +27,26 @@ type MessageView struct {
 	Cases       []string   `json:"cases,omitempty" doc:"the numbers of the cases that the message lists"`
 	Unread      bool       `json:"unread" doc:"whether the message has not been marked as read yet"`
 	ReadAt      *time.Time `json:"read_at,omitempty" doc:"the time at which the message was marked as read"`
+
+	Row *BellRowView `json:"row,omitempty" doc:"what the console's bell shows for the message and the earlier ones about its case; with by_case"`
+}
+
+// BellRowView is the short form of the messages about a case.
+type BellRowView struct {
+	Procedure procedure.Kind `json:"procedure,omitempty" doc:"the procedure of the case"`
+	Heading   string         `json:"heading" doc:"the title of the case, or else the subject"`
+	Notes     []string       `json:"notes,omitempty" doc:"the newest message and then the other unread ones, without the reader's name and the case's number and title"`
+	Obsolete  bool           `json:"obsolete,omitempty" doc:"whether all that the newest message asks for has ended"`
+	Lines     []BellLineView `json:"lines,omitempty" doc:"the entries of a digest that are still open"`
+	More      int            `json:"more,omitempty" doc:"the number of entries that a digest does not list"`
+}
+
+// BellLineView is an entry of a digest.
+type BellLineView struct {
+	Case  string `json:"case,omitempty" doc:"the number of the case"`
+	Page  string `json:"page,omitempty" doc:"the path in the console to which the entry leads instead of the case"`
+	Title string `json:"title" doc:"the title of the case, or what is wrong"`
+	Note  string `json:"note" doc:"the step, its deadline and who is awaited, in Chinese"`
 }
 
 // DeliveryView is one delivery of a message about a case: its recipient, channel and status.
@@ -159,11 +180,13 @@ type NotifyHealth struct {
 type messagesInput struct {
 	rest.Paging
 	Unread bool `query:"unread" doc:"whether to list only unread messages"`
+	ByCase bool `query:"by_case" doc:"whether to list only the newest message of each case and the newest digests. One is then unread if any message about its case is, other than that of a new task"`
 }
 
 // ReadThrough names the newest message that was seen.
 type ReadThrough struct {
 	Through string `json:"through" minLength:"1" maxLength:"80" doc:"the id of the newest message on the screen: what came in later stays unread"`
+	Case    string `json:"case,omitempty" maxLength:"64" doc:"the number of the only case whose messages are marked"`
 }
 
 type deliveriesInput struct {

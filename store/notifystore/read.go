@@ -89,15 +89,6 @@ func readDeliveryPage(q *gorm.DB, o db.Order[int64], after string, limit int) (r
 	return record.Page[notify.Delivery]{Items: items, Next: next}, err
 }
 
-// UnreadMessages counts a user's unread in-app messages, up to 1000.
-func (r *Reader) UnreadMessages(ctx context.Context, user string) (int, error) {
-	var n int
-	err := r.db.Read(ctx).
-		Raw(`SELECT count(*) FROM (SELECT 1 FROM deliveries WHERE user_id = ? AND channel = 'inapp' AND `+unread+`
-		LIMIT 1000) x`, user).Row().Scan(&n)
-	return n, db.Wrap(err, "count messages")
-}
-
 // MarkMessageRead marks a message as read at the case time at, unless it is read already. It returns CodeMessage if it
 // is not the user's.
 func (s *Store) MarkMessageRead(ctx context.Context, user, id string, at time.Time) error {
@@ -126,17 +117,20 @@ func (s *Store) MarkMessageRead(ctx context.Context, user, id string, at time.Ti
 }
 
 // MarkMessagesRead marks a user's messages as read, up to and including the one with the id through;
-// CodeMessage if that is unknown.
-func (s *Store) MarkMessagesRead(ctx context.Context, user, through string, at time.Time) error {
+// CodeMessage if that is unknown. With a case's number, it marks only those about that case.
+func (s *Store) MarkMessagesRead(ctx context.Context, user, through, number string, at time.Time) error {
 	tx := s.db.Write(ctx)
 	row, err := db.One[deliveryRow](tx.Where("id = ? AND user_id = ? AND channel = 'inapp'", through, user),
 		"the message", db.NotFound(CodeMessage, "未找到该消息"))
 	if err != nil {
 		return err
 	}
-	result := tx.Model(&deliveryRow{}).
-		Where("user_id = ? AND channel = 'inapp' AND state = 'sent' AND n <= ?", user, row.N).
-		Updates(map[string]any{"state": string(notify.Read), "read_at": db.Micros(at)})
+
+	q := tx.Model(&deliveryRow{}).Where("user_id = ? AND channel = 'inapp' AND state = 'sent' AND n <= ?", user, row.N)
+	if number != "" {
+		q = q.Where("case_number = ?", number)
+	}
+	result := q.Updates(map[string]any{"state": string(notify.Read), "read_at": db.Micros(at)})
 	return db.ErrorOf(result, "read the messages")
 }
 

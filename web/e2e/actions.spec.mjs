@@ -260,12 +260,11 @@ describe("the actions of a case", () => {
     await as("dc.hua", "/desk");
     const bell = page.getByRole("button", { name: /^消息，/ });
     await bell.click();
-    await page.getByRole("link", { name: /抄送给我的，1 件未阅/ }).click();
+    await page.locator(".message-unread", { hasText: "抄送给您" }).waitFor();
+    await go(page, "/desk?tab=copies&unread=1");
     const copy = page.locator(".task", { hasText: number });
     await copy.getByRole("button", { name: /标为已阅/ }).click();
     await page.getByText("暂无未阅的抄送").waitFor();
-    await bell.click();
-    await page.getByRole("link", { name: /抄送给我的，0 件未阅/ }).click();
     await page.getByRole("switch", { name: "仅看未阅" }).click();
     await copy.getByText("已阅").first().waitFor();
     await as("office.qian", caseOf(number));

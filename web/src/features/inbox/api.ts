@@ -8,18 +8,22 @@ import { compact } from "../../lib/filters";
 
 export function useMessages(unread: boolean) {
   return usePages(keys.messages({ unread }), (after) =>
-    data(api.GET("/api/v1/me/messages", { params: { query: { ...compact({ unread, after }), limit: 30 } } })),
+    data(
+      api.GET("/api/v1/me/messages", {
+        params: { query: { ...compact({ unread, after }), by_case: true, limit: 30 } },
+      }),
+    ),
   );
 }
 
-/** Marks one message, or all up to the newest one on the screen: what came in later stays unread. */
+/** Marks one message, or all (of one case) up to the newest one on the screen: what came in later stays unread. */
 export function useRead() {
   const client = useQueryClient();
   return useMutation({
-    mutationFn: (what: { id: string } | { through: string }) =>
+    mutationFn: (what: { id: string } | { through: string; case?: string }) =>
       "id" in what
         ? api.POST("/api/v1/me/messages/{id}/read", { params: { path: { id: what.id } } })
-        : api.POST("/api/v1/me/messages/read-all", { body: { through: what.through } }),
+        : api.POST("/api/v1/me/messages/read-all", { body: what }),
     onSettled: () =>
       Promise.all([
         client.invalidateQueries({ queryKey: keys.messages() }),

@@ -49,10 +49,14 @@ var caseOrders = map[string]caseOrder{
 
 // Cases lists the cases that the scope sees and the filter chooses, a page at a time.
 func (r *Reader) Cases(ctx context.Context, s record.Scope, f record.CaseFilter) (record.Page[record.Case], error) {
+	if f.Sort == "amount" {
+		return r.casesByAmount(ctx, s, f)
+	}
+
 	var page record.Page[record.Case]
 	o, ok := caseOrders[cmp.Or(f.Sort, "due")]
 	if !ok {
-		return page, db.Invalid(CodeFilter, "排序方式 %.40q 无效：应为 due、started 或 changed", f.Sort)
+		return page, db.Invalid(CodeFilter, "排序方式 %.40q 无效：应为 due、started、changed 或 amount", f.Sort)
 	}
 
 	chosen, ok := r.chosenByFocus(s, f)

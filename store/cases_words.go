@@ -9,16 +9,21 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongzhi/internal/domain/money"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
 	"gongzhi/store/db"
 )
 
-// wordsRow is the searchable text of a case's current form.
+// wordsRow is the searchable text of a case's current form, and the case's amount.
 type wordsRow struct {
 	CaseNumber string `gorm:"primaryKey"`
 	Words      string
+
+	Fen         *int64
+	AmountTitle string
+	PartOf      string
 }
 
 func (wordsRow) TableName() string { return wordsTable }
@@ -98,7 +103,8 @@ func (r *Reader) indexMissing(
 		}
 		return nil
 	}
-	if err := pass("NOT EXISTS (SELECT 1 FROM case_words WHERE case_number = number)", r.indexStored); err != nil {
+	const notIndexed = "NOT EXISTS (SELECT 1 FROM case_words WHERE case_number = number AND amount_title IS NOT NULL)"
+	if err := pass(notIndexed, r.indexStored); err != nil {
 		return err
 	}
 	return pass("open = FALSE AND NOT EXISTS (SELECT 1 FROM fts_cases WHERE case_number = number)", r.indexClosed)
@@ -143,7 +149,7 @@ func readCorrectedForm(tx *gorm.DB, c caseDoc) (json.RawMessage, error) {
 	return list[0].Fields, nil
 }
 
-// saveFormWords indexes the words and units in forms for searching. It skips an unknown procedure, whose private
+// saveFormWords indexes the words, units and amounts in forms. It skips an unknown procedure, whose private
 // fields are unknown too.
 func (r *Reader) saveFormWords(tx *gorm.DB, forms []searchForm) error {
 	if len(forms) == 0 {
@@ -179,10 +185,15 @@ func (r *Reader) saveFormWords(tx *gorm.DB, forms []searchForm) error {
 		}
 
 		// PostgreSQL refuses NUL in a text, which JSON can carry.
-		rows = append(rows, wordsRow{
-			f.kase.Number,
-			strings.ReplaceAll(SearchText(append(found.texts, p.Name)...), "\x00", ""),
-		})
+		row := wordsRow{
+			CaseNumber: f.kase.Number,
+			Words:      strings.ReplaceAll(SearchText(append(found.texts, p.Name)...), "\x00", ""),
+		}
+		if amount := money.FindCaseAmount(*p, form); amount != nil {
+			row.Fen = &amount.Fen
+			row.AmountTitle, row.PartOf = amount.Title, strings.ReplaceAll(amount.PartOf, "\x00", "")
+		}
+		rows = append(rows, row)
 	}
 
 	if err := db.Upsert(tx, rows, "case_number"); err != nil {

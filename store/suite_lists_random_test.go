@@ -254,7 +254,7 @@ func testFullTextIndex(t *testing.T, b storetest.Bundle) {
 	}
 
 	storetest.Exec(t, b,
-		"INSERT INTO case_words VALUES ('XW-ZR-2026-001', '防汛物资'), ('XW-ZR-2026-002', '"+long.String()+"防汛')")
+		"INSERT INTO case_words (case_number, words) VALUES ('XW-ZR-2026-001', '防汛物资'), ('XW-ZR-2026-002', '"+long.String()+"防汛')")
 	storetest.Exec(t, b, "DELETE FROM fts_cases")
 	f := record.CaseFilter{Text: "防汛", Sort: "started", Limit: 2}
 	require.Empty(t, listed(t, b, storetest.Everything, f), "the search goes through the index")

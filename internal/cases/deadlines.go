@@ -9,6 +9,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/domain/damage"
+	"gongzhi/internal/domain/money"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 )
@@ -136,6 +137,8 @@ type CaseRow struct {
 	Awaited *Awaited `json:"awaited,omitempty" doc:"the people who have the task that the row shows, and how they were reminded; only for staff"`
 
 	Begins string `json:"begins,omitempty" doc:"the civil day of the beginning, if the case waits for something to begin; pages show it instead of next_day"`
+
+	Amount *money.CaseAmount `json:"amount,omitempty" doc:"the sum that the case is about; absent if it has none, or if it is private, periodic or not known yet"`
 
 	StuckCauses []record.Focus `json:"-"` // the codes behind Stuck
 

@@ -8,8 +8,10 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/domain/money"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/server/rest"
 )
 
@@ -19,6 +21,7 @@ import (
 func (s *Service) caseFilter(ctx context.Context, in CaseQuery) (record.CaseFilter, error) {
 	f := record.CaseFilter{
 		Kind:    procedure.Kind(in.Kind),
+		Kinds:   slicex.Map(in.Kinds, func(kind string) procedure.Kind { return procedure.Kind(kind) }),
 		State:   procedure.CaseState(in.State),
 		Card:    in.Card,
 		Unit:    in.Unit,
@@ -80,7 +83,13 @@ func (in CaseQuery) parseDays(f *record.CaseFilter) error {
 	return nil
 }
 
-func (s *Service) listCases(ctx context.Context, in *casesInput) (*rest.Reply[record.Page[cases.CaseRow]], error) {
+// CaseList is a page of the list of cases.
+type CaseList struct {
+	record.Page[cases.CaseRow]
+	Total *money.CaseTotal `json:"total,omitempty" doc:"the figures of all the matching cases; on the first page, if the request asks for them"`
+}
+
+func (s *Service) listCases(ctx context.Context, in *casesInput) (*rest.Reply[CaseList], error) {
 	f, err := s.caseFilter(ctx, in.CaseQuery)
 	if err != nil {
 		return nil, err
@@ -103,7 +112,24 @@ func (s *Service) listCases(ctx context.Context, in *casesInput) (*rest.Reply[re
 	if err == nil && f.Altered.How == record.AlteredIrregular {
 		err = s.Cases.AddIrregularities(ctx, rows)
 	}
-	return rest.Answer(record.Page[cases.CaseRow]{Items: rows, Next: page.Next}), err
+	if err == nil {
+		err = s.addAmounts(ctx, rows)
+	}
+
+	list := CaseList{Page: record.Page[cases.CaseRow]{Items: rows, Next: page.Next}}
+	if err == nil && in.Total && in.After == "" {
+		list.Total = new(money.CaseTotal)
+		*list.Total, err = s.Reader.CaseTotal(ctx, access.From(ctx).Scope, f)
+	}
+	return rest.Answer(list), err
+}
+
+func (s *Service) addAmounts(ctx context.Context, rows []cases.CaseRow) error {
+	amounts, err := s.Reader.CaseAmounts(ctx, slicex.Map(rows, func(row cases.CaseRow) string { return row.Number }))
+	for i, row := range rows {
+		rows[i].Amount = amounts[row.Number]
+	}
+	return err
 }
 
 // caseDeadline returns one deadline of a case with its day-by-day ledger. It recomputes a missing ledger with the

@@ -11,10 +11,12 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/domain/damage"
+	"gongzhi/internal/domain/money"
 	"gongzhi/internal/domain/table"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/slicex"
+	"gongzhi/rules"
 	"gongzhi/server/rest"
 )
 
@@ -48,6 +50,9 @@ func (s *Service) casesXLSX(ctx context.Context, in *casesExportInput) (*rest.St
 	if err := s.Cases.AddPaymentWarnings(ctx, rows); err != nil {
 		return nil, err
 	}
+	if err := s.addAmounts(ctx, rows); err != nil {
+		return nil, err
+	}
 	if filter.HeldBy != "" {
 		if err := s.Cases.AddOwnSteps(ctx, rows, filter); err != nil {
 			return nil, err
@@ -61,10 +66,10 @@ func (s *Service) casesXLSX(ctx context.Context, in *casesExportInput) (*rest.St
 
 	sheet := table.Sheet{
 		Name:  "办件",
-		Texts: []float64{18, 40, 16, 10, 12, 16, 28, 12, 16, 22, 18, 12, 17, 17, 40, 10, 60},
+		Texts: []float64{18, 40, 16, 10, 12, 16, 28, 12, 16, 22, 18, 12, 17, 17, 40, 10, 60, 16},
 		Heads: []any{
 			"编号", "标题", "事项", "状态", "到哪一步", "在办环节", "等谁", "期限", "提示", "发起单位", "所属街道",
-			"发起人", "发起时间", "结束时间", "结果", "曾经超期", "付款疑点",
+			"发起人", "发起时间", "结束时间", "结果", "曾经超期", "付款疑点", amountHead,
 		},
 	}
 
@@ -98,6 +103,7 @@ func (s *Service) casesXLSX(ctx context.Context, in *casesExportInput) (*rest.St
 			c.NotedResult(),
 			wasLate,
 			strings.Join(row.PaymentWarnings, "；"),
+			amountCell(row.Amount),
 		})
 	}
 
@@ -119,7 +125,13 @@ func (s *Service) casesXLSX(ctx context.Context, in *casesExportInput) (*rest.St
 		},
 	}
 
-	for _, line := range describeFilter(filter, kinds[filter.Kind], units) {
+	total, err := s.Reader.CaseTotal(ctx, access.From(ctx).Scope, filter)
+	if err != nil {
+		return nil, err
+	}
+	about.Rows = append(about.Rows, describeTotal(total)...)
+
+	for _, line := range describeFilter(filter, kinds, units) {
 		about.Rows = append(about.Rows, []any{line})
 	}
 
@@ -169,6 +181,29 @@ func (s *Service) addIrregularColumn(ctx context.Context, sheet *table.Sheet, ro
 	return nil
 }
 
+const amountHead = "办件金额（元）"
+
+func amountCell(amount *money.CaseAmount) any {
+	if amount == nil {
+		return nil
+	}
+	return table.Yuan(amount.Fen)
+}
+
+// describeTotal returns the rows that give the sum of the amounts. They are not in the sheet of cases, so that the
+// exports of two months can be pasted together.
+func describeTotal(t money.CaseTotal) [][]any {
+	if t.Fen == nil {
+		return nil
+	}
+
+	rows := [][]any{{fmt.Sprintf("办件金额合计：%s 元（%d 件有金额）", rules.Yuan(*t.Fen), t.WithAmount)}}
+	if t.Parts > 0 {
+		rows = append(rows, []any{fmt.Sprintf("其中 %d 件是分包或资助项目，金额已含在主办件中，不重复计入。", t.Parts)})
+	}
+	return rows
+}
+
 func formatDateAndMinute(t time.Time) string { return t.In(calendar.Zone).Format("2006-01-02 15:04") }
 
 // describeNextHolder returns the name of whoever must act next on c, followed by the number of other
@@ -207,9 +242,11 @@ func caseWarning(c cases.CaseRow, now time.Time) string {
 	return cardTitles[c.Card]
 }
 
-// describeFilter returns a line of Chinese text for each condition that is set in f. kind is the procedure that
-// f selects, if any.
-func describeFilter(f record.CaseFilter, kind procedure.Procedure, units map[string]record.Unit) (lines []string) {
+// describeFilter returns a line of Chinese text for each condition that is set in f.
+func describeFilter(
+	f record.CaseFilter, kinds map[procedure.Kind]procedure.Procedure, units map[string]record.Unit,
+) (lines []string) {
+	kind := kinds[f.Kind]
 	add := func(name, value string) {
 		if value != "" {
 			lines = append(lines, name+"："+value)
@@ -218,6 +255,9 @@ func describeFilter(f record.CaseFilter, kind procedure.Procedure, units map[str
 
 	add("文字", f.Text)
 	add("事项", cmp.Or(kind.Name, string(f.Kind)))
+	for _, one := range f.Kinds {
+		add("事项", cmp.Or(kinds[one].Name, string(one)))
+	}
 	add("到哪一步", f.Segment)
 	add("状态", kind.StateName(f.State))
 	if f.Open != nil {

@@ -15,6 +15,7 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/clock"
 	"gongzhi/internal/domain/awaited"
+	"gongzhi/internal/domain/money"
 	"gongzhi/internal/domain/personal"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -71,8 +72,10 @@ type Reader interface {
 	Attachments(ctx context.Context, ids []string) ([]record.Attachment, error)
 	// Calendar returns a version of the calendar. The empty version means the current one.
 	Calendar(ctx context.Context, version string) (*calendar.Calendar, error)
+	CaseAmounts(ctx context.Context, numbers []string) (map[string]*money.CaseAmount, error)
 	CaseFiling(ctx context.Context, number string) (record.Filing, error)
 	CaseForm(ctx context.Context, number string) (json.RawMessage, error)
+	CaseTotal(ctx context.Context, scope record.Scope, filter record.CaseFilter) (money.CaseTotal, error)
 	CaseWaits(ctx context.Context, number string) ([]record.Wait, error)
 	Cases(ctx context.Context, scope record.Scope, filter record.CaseFilter) (record.Page[record.Case], error)
 	Command(ctx context.Context, id string) (record.Command, error)

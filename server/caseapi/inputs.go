@@ -54,12 +54,14 @@ type DraftSave struct {
 type casesInput struct {
 	rest.Paging
 	CaseQuery
+	Total bool `query:"total" doc:"whether to count all the matching cases and add their amounts; the first page then has total"`
 }
 
 // CaseQuery is the filter of the case list and of its export.
 type CaseQuery struct {
 	Segment string              `query:"segment" maxLength:"32" doc:"the part of the stage bar in which the cases stand"`
 	Kind    string              `query:"kind" maxLength:"64" doc:"the procedure whose cases are listed, such as admission"`
+	Kinds   []string            `query:"kinds" maxItems:"100" doc:"several procedures whose cases are listed, in place of kind"`
 	Step    string              `query:"step" maxLength:"100" doc:"a step in the graph of the procedure in kind; it selects the open cases that stand on it"`
 	Overdue bool                `query:"overdue" doc:"whether to list only the cases that are overdue at the step; with step"`
 	State   procedure.CaseState `query:"state" enum:"running,executing,completed,rejected,refused,withdrawn,cancelled,revoked,lapsed,terminated" doc:"the state of the cases"`
@@ -71,7 +73,7 @@ type CaseQuery struct {
 	HeldBy  string              `query:"held_by" enum:"own,departments,itself" doc:"the units whose work focus, late_on and on_time judge: those that the session oversees, within area if one is named (own), those of them that belong to no street (departments), or area without the units below it (itself). Otherwise the last two select the cases that these units have filed or ever held"`
 	Mine    bool                `query:"mine" doc:"whether to list only the cases that you have started"`
 	Text    string              `query:"text" maxLength:"100" doc:"the words to find, in any order, each in the number, title, unit, applicant or the form's unrestricted fields"`
-	Sort    string              `query:"sort" enum:"due,started,changed" default:"due" doc:"the order: by the next deadline, by the start, or by the last change"`
+	Sort    string              `query:"sort" enum:"due,started,changed,amount" default:"due" doc:"the order: by the next deadline, by the start, by the last change, or the largest amount first"`
 
 	StartedFrom string `query:"started_from" maxLength:"10" doc:"the first day on which the cases may have been filed"`
 	StartedTo   string `query:"started_to" maxLength:"10" doc:"the last day on which the cases may have been filed"`

@@ -15,7 +15,7 @@ import (
 )
 
 // releasedColumns is how many columns the export of cases has without fields.
-const releasedColumns = 17
+const releasedColumns = 18
 
 // exportFields returns the headings and the first case's stored cells that an export has after its released columns.
 func exportFields(t *testing.T, w *servertest.World, by, query string) (heads, cells []string) {

@@ -31,6 +31,7 @@ var suite = map[string]func(*testing.T, bundle){
 	"Private/Interrupted":  testPrivateInterrupted,
 	"Private/Migrated":     testPrivateAfterMigration,
 	"Migration/Orders":     testMigrationOrders,
+	"Search/Amounts":       testCaseAmounts,
 	"Search/Words":         testSearchWords,
 	"Feedback":             testFeedback,
 	"Schema/Grows":         testSchemaGrows,

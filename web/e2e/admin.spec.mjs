@@ -301,7 +301,7 @@ describe("the states of a list", () => {
       await shot(page, "unreachable");
       await page.unroute("**/api/v1/cases?**");
       await failure.getByRole("button", { name: "重试" }).click();
-      await page.getByText("暂无办件").or(page.locator(".ant-table-row").first()).waitFor();
+      await page.getByText("暂无办件").or(page.locator(".case-table")).waitFor();
     },
   );
 });

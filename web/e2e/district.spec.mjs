@@ -110,7 +110,7 @@ describe("a district at work", () => {
     const column = page.locator(".columns button", { hasText: "超期" }).first();
     const n = Number((await column.innerText()).match(/(\d+) 件/)[1]);
     await column.press("Enter");
-    await page.waitForFunction((rows) => document.querySelectorAll(".only-wide .ant-table-row").length === rows, n);
+    await page.waitForFunction((rows) => document.querySelectorAll(".case-table tbody tr").length === rows, n);
     await seen(page, "district-standing");
   });
 

@@ -27,6 +27,7 @@ export type CalendarChanges = S["CalendarChanges"];
 export type DeadlineChange = S["DeadlineChange"];
 export type YearTable = S["CalendarYearTable"];
 export type Case = S["CaseRow"];
+export type CaseTotal = S["CaseTotal"];
 export type Check = S["Check"];
 export type FieldMarks = S["FieldMarks"];
 export type Copy = S["Copy"];

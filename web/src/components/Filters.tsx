@@ -18,7 +18,7 @@ export function TextFilter({
   name = "text",
   label = "按关键字查找",
   ...rest
-}: Partial<Props> & Pick<Props, "placeholder">) {
+}: Partial<Omit<Props, "width">> & { placeholder: string; width?: number | string }) {
   const [search, set] = useFilters();
   const value = search.get(name) ?? "";
   return <SearchField {...rest} label={label} value={value} onSearch={(text) => set({ [name]: text })} />;

@@ -10,8 +10,9 @@ import type { Pages } from "./usePages";
 interface Props<T> {
   /** The name of what is listed, such as 办件 (cases). */
   title: string;
-  hint: string;
-  /** Buttons beside the title. */
+  /** The line of help. A list without it is named by the menu above it, and shows no heading. */
+  hint?: string;
+  /** Buttons beside the title, or else beside the filters. */
   actions?: ReactNode;
   filters: ReactNode;
   pages: Pages<T>;
@@ -25,11 +26,13 @@ interface Props<T> {
   above?: ReactNode;
   /** Content shown below the list, such as totals. */
   below?: ReactNode;
+  /** The last line of the list, in place of the number of its rows. */
+  footer?: ReactNode;
 }
 
 /** The layout of a list page: heading, filters kept in the URL, paginated rows and an empty state. */
 export function ListPage<T>(props: Props<T>) {
-  const { title, hint, actions, filters, pages, empty, emptyTitle, widen, children, above, below } = props;
+  const { title, hint, actions, filters, pages, empty, emptyTitle, widen, children, above, below, footer } = props;
   const [search, set] = useFilters();
   const names = [...search.keys()];
   const filtered = names.some((name) => name !== "sort");
@@ -38,12 +41,17 @@ export function ListPage<T>(props: Props<T>) {
   const nothingYet = { title: emptyTitle ?? `暂无${title}`, hint: empty };
   const nothing = filtered ? nothingFound : nothingYet;
   return (
-    <div className="page">
-      <PageHead title={title} help={hint}>
-        {actions}
-      </PageHead>
+    <div className="page list-page">
+      {hint ? (
+        <PageHead title={title} help={hint}>
+          {actions}
+        </PageHead>
+      ) : (
+        <h1 className="visually-hidden">{title}</h1>
+      )}
       <search className="filters" aria-label={`筛选${title}`}>
         {filters}
+        {!hint && <div className="page-actions">{actions}</div>}
       </search>
       <PartialNotice text={pages.partial} />
       {above}
@@ -51,6 +59,7 @@ export function ListPage<T>(props: Props<T>) {
         <LoadedPages
           pages={pages}
           rows={8}
+          total={footer ? "" : undefined}
           empty={
             <EmptyState
               {...(pages.partial ? nothingToSee : nothing)}
@@ -66,6 +75,7 @@ export function ListPage<T>(props: Props<T>) {
         >
           {children}
         </LoadedPages>
+        {footer}
       </div>
       {below}
     </div>

@@ -11,9 +11,14 @@ const late = {
 } as Case;
 
 it("shows another unit's delay without red", () => {
-  const html = renderToStaticMarkup(<TimeLeftCell of={{ ...late, late_elsewhere: true }} />);
+  const html = renderToStaticMarkup(<TimeLeftCell of={{ ...late, late: true, late_elsewhere: true }} />);
   expect(html).toContain("其他单位超期");
-  expect(html).not.toContain("red");
+  expect(html).not.toContain("text-late");
+});
+
+it("is red only for a case that counts as late", () => {
+  expect(renderToStaticMarkup(<TimeLeftCell of={{ ...late, late: true }} />)).toContain("text-late");
+  expect(renderToStaticMarkup(<TimeLeftCell of={late} />)).not.toContain("text-late");
 });
 
 it("takes nothing of another unit's task into the reader's own step", () => {

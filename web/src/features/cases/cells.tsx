@@ -1,34 +1,12 @@
+import { CheckCircleOutlined, MinusCircleOutlined } from "@ant-design/icons";
+import { Link } from "react-router";
 import type { Case } from "../../api/types";
-import { DueTag } from "../../components/Tags";
-import { moment, shortDay } from "../../lib/dates";
+import { AwaitedPerson, UrgeButton } from "../../components/Awaited";
+import { dayOf, plainDay, shortDay } from "../../lib/dates";
+import { formatYuan } from "../../lib/money";
 import { withWaitWords } from "../../lib/waits";
 
-/** Shows who has to act next in a case, and why it is stuck if it is. */
-export function HolderCell({ of: c }: { of: Case }) {
-  if (c.closed_at && !c.unreadable) {
-    return <span className="muted">无</span>;
-  }
-  const stuck = c.stuck ?? [];
-  if (!c.next_who && stuck.length === 0) {
-    return <span className="muted">系统处理中</span>;
-  }
-  return (
-    <span>
-      {withWaitWords(c).next_who}
-      {c.open_tasks > 1 ? <span className="muted who-more">另有 {c.open_tasks - 1} 项待办</span> : null}
-      {stuck.map((cause) => (
-        <span key={cause} className="tag tag-yellow">
-          {cause}
-        </span>
-      ))}
-    </span>
-  );
-}
-
-/** Marks a case that has missed a deadline, unless it is overdue now. It is grey, since any unit may have missed it. */
-export function WasLateTag({ of: c }: { of: Case }) {
-  return c.was_late && c.card !== "red" ? <span className="tag tag-grey">曾超期</span> : null;
-}
+const nothing = <span className="muted cases-nothing">—</span>;
 
 /** Returns a case with the task of the reader's own units, if the list names one, in place of its nearest task. */
 export function withOwnStep(c: Case): Case {
@@ -39,40 +17,87 @@ export function withOwnStep(c: Case): Case {
   return { ...c, next_title, next_who, next_due, next_day, left, card, paused };
 }
 
-/** Shows the time left until a case's nearest deadline, or when the case ended. Only the reader's own delay is red. */
-export function TimeLeftCell({ of: c }: { of: Case }) {
-  if (c.closed_at) {
-    return <span className="muted">{moment(c.closed_at)} 结束</span>;
-  }
-  if (c.suspended) {
-    return <span className="due due-paused">已挂起</span>;
-  }
-  if (c.late_elsewhere && !c.own) {
-    return (
-      <span className="due due-none">
-        <span className="due-left">其他单位超期</span>
-        {c.next_day && <span className="due-day">{shortDay(c.next_day)}到期</span>}
-      </span>
-    );
-  }
-  return <DueTag day={c.next_day} begins={c.begins} left={c.left} card={c.card} paused={c.paused} />;
+/** The link that covers a case's row, and why an auditor's filter has selected the case. */
+export function TitleCell({ of: c }: { of: Case }) {
+  const about = [
+    c.title,
+    `${c.kind_name} · ${c.unit_name}`,
+    !c.closed_at && stepOf(c),
+    c.amount && `金额：${c.amount.title}`,
+  ];
+  return (
+    <>
+      <Link className="row-link" to={`/cases/${encodeURIComponent(c.number)}`} title={about.filter(Boolean).join("\n")}>
+        {c.title}
+      </Link>
+      {c.irregularities?.length ? <p className="cases-reason">不合规情形：{c.irregularities.join("；")}</p> : null}
+      {c.payment_warnings?.length ? <p className="cases-reason">付款疑点：{c.payment_warnings.join("；")}</p> : null}
+    </>
+  );
 }
 
-/**
- * Names an open case's phase together with its pending stage. The phase 受理 (acceptance) alone would read as
- * “accepted”.
- */
+/** Names an open case's phase together with its pending stage. */
 export function stepOf(c: { segment?: string; next_title?: string; next_who?: string }): string {
   return [...new Set([c.segment, withWaitWords(c).next_title].filter(Boolean))].join("：");
 }
 
-/** Lists why an auditor's filter has selected a case: its irregularities, or the warnings about its payments. */
-export function AuditReasons({ of: c }: { of: Case }) {
-  if (c.irregularities?.length) {
-    return <span className="muted">不合规情形：{c.irregularities.join("；")}</span>;
+/** The pending stage of a case, or when and how it has ended. */
+export function StepCell({ of: c }: { of: Case }) {
+  if (!c.closed_at) {
+    return withWaitWords(c).next_title || c.state_name;
   }
-  if (!c.payment_warnings?.length) {
-    return null;
+  const Icon = c.state === "completed" ? CheckCircleOutlined : MinusCircleOutlined;
+  return (
+    <span className="muted">
+      <Icon aria-hidden /> {plainDay(dayOf(c.closed_at))} {c.end_name ?? c.state_name}
+    </span>
+  );
+}
+
+/** Shows who has to act next in a case, and why it is stuck if it is. A late case can be urged from here. */
+export function HolderCell({ of: c }: { of: Case }) {
+  if (c.closed_at && !c.unreadable) {
+    return nothing;
   }
-  return <span className="muted">付款疑点：{c.payment_warnings.join("；")}</span>;
+  const [cause] = c.stuck ?? [];
+  if (!c.next_who && !cause) {
+    return <span className="muted">系统处理中</span>;
+  }
+  return (
+    <span className="cases-who">
+      <span>
+        <AwaitedPerson of={c.awaited} fallback={withWaitWords(c).next_who} />
+      </span>
+      {c.open_tasks > 1 && <span className="muted">等 {c.open_tasks} 项</span>}
+      {cause && <span className="tag tag-yellow">{cause}</span>}
+      {c.late && !cause && <UrgeButton of={c.awaited} />}
+    </span>
+  );
+}
+
+/** Shows a case's nearest deadline, or the time left if that is short. Only the reader's own delay is red. */
+export function TimeLeftCell({ of: c }: { of: Case }) {
+  if (c.closed_at) {
+    return c.was_late ? <span className="muted">曾超期</span> : nothing;
+  }
+  if (c.suspended) {
+    return <span className="muted">已挂起</span>;
+  }
+  if (c.late_elsewhere && !c.own) {
+    return <span className="muted">其他单位超期</span>;
+  }
+  if (c.paused) {
+    return c.late && c.card === "red" ? <span className="text-late">超期后暂停计时</span> : "已暂停计时";
+  }
+  if (c.begins) {
+    return `${shortDay(c.begins)}起`;
+  }
+  if (c.left?.tone === "red" || c.left?.tone === "yellow") {
+    return <span className={c.late && c.left.tone === "red" ? "text-late" : "text-soon"}>{c.left.text}</span>;
+  }
+  return shortDay(c.next_day) || nothing;
+}
+
+export function AmountCell({ of: c }: { of: Case }) {
+  return c.amount ? <span>{formatYuan(c.amount.fen)}</span> : nothing;
 }

@@ -2,8 +2,9 @@
 export const focusTitles = {
   late: "已超期",
   soon: "7 天内到期",
+  awaited: "等待办理",
   ended: "今年已结束",
-  stuck: "办理受阻",
+  stuck: "有卡点",
   unmanned: "无人可办",
   fault: "系统故障",
   child_failed: "子办件未办成",

@@ -18,7 +18,7 @@ import { usePages } from "../../components/usePages";
 import { useUnits } from "../../components/useUnits";
 import { compact, oneOf } from "../../lib/filters";
 import { formatYuan } from "../../lib/money";
-import { namedPeriods } from "./periods";
+import { namedPeriods } from "../../lib/periods";
 import "./payments.css";
 
 const states = ["paid", "due", "returned"] as const;

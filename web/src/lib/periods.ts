@@ -1,5 +1,5 @@
 import dayjs from "dayjs";
-import type { Day } from "../../lib/dates";
+import { addDays, type Day, weekdayOf } from "./dates";
 
 export interface NamedPeriod {
   label: string;
@@ -27,5 +27,14 @@ export function namedPeriods(today: Day): NamedPeriod[] {
     span("本季度", quarter, 3),
     span("上季度", quarter - 3, 3),
     span("上年", -12, 12),
+  ];
+}
+
+/** This week and the next, each from Monday to Sunday. */
+export function namedWeeks(today: Day): NamedPeriod[] {
+  const monday = addDays(today, -((weekdayOf(today) + 6) % 7));
+  return [
+    { label: "本周", from: monday, to: addDays(monday, 6) },
+    { label: "下周", from: addDays(monday, 7), to: addDays(monday, 13) },
   ];
 }

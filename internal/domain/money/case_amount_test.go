@@ -1,0 +1,72 @@
+package money_test
+
+import (
+	"encoding/json"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/domain/money"
+	"gongzhi/procedure"
+	"gongzhi/procedure/catalog"
+	"gongzhi/procedure/flow"
+)
+
+func publish(t *testing.T, d *flow.Definition) procedure.Procedure {
+	t.Helper()
+	published, err := flow.Publish(d.Text(), "XW", "xw-own", 1)
+	require.NoError(t, err)
+	return published.Procedure
+}
+
+func TestFindCaseAmount(t *testing.T) {
+	t.Parallel()
+	const none = -1
+	for _, c := range []struct {
+		kind, form string
+		fen        int64
+		partOf     string
+	}{
+		{kind: "admission", form: `{"fen":500,"communities":["a","b","c"]}`, fen: 1500},
+		{kind: "admission", form: `{"fen":0,"communities":["a"]}`, fen: 0},
+		{kind: "admission", form: `{"communities":["a"]}`, fen: none},
+		{kind: "small-purchase", form: `{"amount":900}`, fen: 900},
+		{kind: "small-purchase", form: `{"amount":900,"final":850}`, fen: 850},
+		{kind: "purchase", form: `{"budget":700,"ceiling":600}`, fen: 700},
+		{kind: "purchase", form: `{"budget":300,"origin":{"case":"CG-1","lot":2}}`, fen: 300, partOf: "CG-1"},
+		{kind: "purchase", form: `{"budget":300,"origin":{"case":"CG-1","lot":2,"year":2}}`, fen: 300},
+		{kind: "grant", form: `{"budget":800}`, fen: 800},
+		{kind: "grant-project", form: `{"fen":200,"first":100,"call":"CT-1"}`, fen: 200, partOf: "CT-1"},
+		{kind: "consent", form: `{"budget":800}`, fen: none},
+		{kind: "claim", form: `{"total":120}`, fen: 120},
+		{kind: "fund", form: `{"quota":9000}`, fen: none},
+		{kind: "relief", form: `{"asked":900,"advanced":200}`, fen: none},
+		{kind: "relief", form: `{"advanced":200,"amount":800,"deducted":200,"remainder":600}`, fen: 800},
+		{kind: "allowance", form: `{"amount":100}`, fen: none},
+		{kind: "leave", form: `{}`, fen: none},
+	} {
+		p, isBuiltIn := catalog.Find(procedure.Kind(c.kind))
+		if !isBuiltIn {
+			p = publish(t, flow.Template(c.kind))
+		}
+
+		amount := money.FindCaseAmount(p, json.RawMessage(c.form))
+		if c.fen == none {
+			require.Nil(t, amount, c)
+			continue
+		}
+		require.NotNil(t, amount, c)
+		require.Equal(t, c.fen, amount.Fen, c)
+		require.Equal(t, c.partOf, amount.PartOf, c)
+		require.NotRegexp(t, "^[a-z]*$", amount.Title, "the procedure has the field")
+	}
+}
+
+func TestAPrivateAmountIsNotListed(t *testing.T) {
+	t.Parallel()
+	for _, private := range []string{"total", "receipts"} {
+		d := flow.Template("claim")
+		d.Field(private).Only = []string{"pay"}
+		require.Nil(t, money.FindCaseAmount(publish(t, d), json.RawMessage(`{"total":120}`)), private)
+	}
+}

@@ -13,7 +13,7 @@ for (const size of ["wide", "phone"]) {
   it(`judges a joint proposal while it is typed (${size})`, () =>
     at.visit(size, async (page) => {
       await enter(page, organiser, "/launch/consent");
-      const findings = page.getByRole("complementary", { name: "校验结果" });
+      const findings = page.getByRole("complementary", { name: "填写检查" });
       // The chairman of the owners' committee proposes as such; the form shows the rules that fit an owners' vote.
       await page
         .locator("#f_proposer", { hasText: "业委会或物管会" })

@@ -130,7 +130,7 @@ describe("事项设计", () => {
       await told(page, "第 1 版已发布");
 
       await enter(page, "sq0101.tao", "/launch");
-      await page.locator(".procedure", { hasText: name }).getByRole("button").click();
+      await page.locator(".tile", { hasText: name }).click();
       await page.getByLabel("申请事项").fill("重阳节茶话会");
       await page.getByLabel("理由").fill("借用街道的活动室");
       await page.getByLabel("参加人数").fill("40");

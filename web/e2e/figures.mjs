@@ -132,7 +132,7 @@ async function decide(page, click) {
 }
 
 async function file(page, click, type) {
-  await click(page.getByRole("button", { name: "发起事项" }));
+  await click(page.locator('a[href="/launch"]').first());
   await click(page.locator('a[href="/launch/admission"]'));
   await page.locator(".plan").waitFor();
   const copy = page.getByRole("button", { name: "复制上一件" });

@@ -180,7 +180,7 @@ describe("a district's first day", { concurrency: 1 }, () => {
     await page.keyboard.press("Enter");
     passwords.set(clerk.login, ownPassword);
     await user.click(page.getByRole("link", { name: "发起" }).first());
-    await user.click(page.locator(".procedure", { hasText: "社区工作准入" }).getByRole("button"));
+    await user.click(page.locator(".tile", { hasText: "社区工作准入" }));
     await page.locator("#f_title").waitFor();
     t.diagnostic(`with the clerk's, there are ${user.clicks} clicks`);
     assert.ok(user.clicks <= 32, `${user.clicks} clicks`);
@@ -232,7 +232,7 @@ describe("a district's first day", { concurrency: 1 }, () => {
 
   step("offers other procedures once they are switched on, and then asks for their posts", async (page) => {
     const street = await signedIn(noticesFor("东湖街道 袁立新")[0]);
-    const offer = page.locator(".procedure").getByText("小额采购", { exact: true });
+    const offer = page.locator(".tile").getByText("小额采购", { exact: true });
     await enter(page, street, "/launch");
     await page.getByText(/^本岗位无法发起的/).waitFor();
     assert.equal(await offer.count(), 0);

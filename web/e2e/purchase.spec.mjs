@@ -245,7 +245,8 @@ for (const size of ["wide", "phone"]) {
       await play.answer(who.head, number, "decide", "agree");
       await completes(who.office, number, "result", "publish", { awardee: { address: "春晖路 8 号" } });
       await at.visit(size, async (page) => {
-        await enter(page, who.office, "/launch/purchase-challenge");
+        await enter(page, who.office, `/cases/${number}`);
+        await page.getByRole("link", { name: "登记质疑" }).click();
         await page.waitForFunction((n) => document.querySelector("#f_purchase")?.value === n, number);
         await page.locator("#f_by").fill("示例-暖阳");
         await date(page, "#f_received", (await now()).slice(0, 10));

@@ -60,7 +60,7 @@ function BoardView({ board }: { board: ElectionBoard }) {
         {board.roll && <LinkButton to={`/elections/${encodeURIComponent(c.number)}/roll`}>选民名单</LinkButton>}
         <Button onClick={() => document.getElementById("papers")?.scrollIntoView()}>票证和表格</Button>
       </PageHead>
-      <Rulings board={board} />
+      <Rulings board={board} number={c.number} />
       {findings.length > 0 && <FindingsAlert title="提醒" findings={findings} />}
       {[...board.ballots].reverse().map((b) => (
         <Ballot key={b.n} board={board} ballot={b} />

@@ -1,3 +1,4 @@
+import { QueryClient, QueryClientProvider } from "@tanstack/react-query";
 import { renderToStaticMarkup } from "react-dom/server";
 import { MemoryRouter } from "react-router";
 import { expect, it } from "vitest";
@@ -10,7 +11,9 @@ const counted = [{ result: {}, contests: [{ office: "chair" }] }] as ElectionBal
 function shown(ballots: ElectionBallot[], rulings: ElectionBoard["rulings"]): string {
   return renderToStaticMarkup(
     <MemoryRouter>
-      <Rulings board={{ ballots, rulings }} />
+      <QueryClientProvider client={new QueryClient()}>
+        <Rulings board={{ ballots, rulings }} number="XW-XJ-2026-001" />
+      </QueryClientProvider>
     </MemoryRouter>,
   );
 }

@@ -34,13 +34,13 @@ interface Props {
  */
 export function CheckPanel({ check, elsewhere, above, below }: Props) {
   return (
-    <aside className="check" aria-label="校验结果" aria-busy={check.isFetching}>
+    <aside className="check" aria-label="填写检查" aria-busy={check.isFetching}>
       {above}
       <Loaded query={check} rows={6}>
         {(result) => (
           <>
             <section className="panel panel-pad stack">
-              <h2>校验</h2>
+              <h2>填写检查</h2>
               {result.findings.length === 0 && (
                 <p className="muted">{result.hits.length > 0 ? "清单中有相近的事项，请核对。" : "未发现问题。"}</p>
               )}

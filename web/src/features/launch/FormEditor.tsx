@@ -30,6 +30,7 @@ import { DraftStatus } from "./DraftStatus";
 import { withFollowingDays } from "./dateRange";
 import { Earlier } from "./Earlier";
 import { FilingPost, useFilingPosts } from "./FilingPost";
+import { Guide } from "./Guide";
 import { FormFields } from "./FormFields";
 import { useReferredForm } from "./Referral";
 import { baseOf, typingOfUnsaved, unsavedForm } from "./unsavedForm";
@@ -171,6 +172,7 @@ export function FormEditor({ procedure, draft: opened, preparation, title: about
           </p>
           <h1>{title || schema.title || procedure.name}</h1>
           <FilingPost kind={kind} />
+          <Guide kind={kind} />
         </div>
         {isFresh && (
           <CopyLast
@@ -258,7 +260,7 @@ export function FormEditor({ procedure, draft: opened, preparation, title: about
             </Button>
             <div id="submit-why" aria-live="polite">
               {uploading && <p>{unfinishedUpload}。</p>}
-              {!judgement && !check.error && <p className="muted">正在校验…</p>}
+              {!judgement && !check.error && <p className="muted">正在检查…</p>}
               {blocks.length > 0 && listed.length === 0 && (
                 <p className="muted">尚有 {blocks.length} 处需填写或修改。</p>
               )}
@@ -269,7 +271,7 @@ export function FormEditor({ procedure, draft: opened, preparation, title: about
                     {listed.slice(0, 6).map((f) => (
                       <li key={f.code + (f.field ?? "")}>{f.message}</li>
                     ))}
-                    {listed.length > 6 && <li>另有 {listed.length - 6} 处，见校验结果</li>}
+                    {listed.length > 6 && <li>另有 {listed.length - 6} 处，见「填写检查」</li>}
                   </ul>
                 </>
               )}

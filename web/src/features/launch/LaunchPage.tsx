@@ -1,31 +1,24 @@
 import { SearchOutlined } from "@ant-design/icons";
-import { useQuery } from "@tanstack/react-query";
 import { Input } from "antd";
 import { useState } from "react";
 import { Link } from "react-router";
-import { api, data } from "../../api/client";
-import { keys } from "../../api/keys";
 import { useProcedures } from "../../api/procedures";
 import type { ProcedureCard } from "../../api/types";
-import { LinkButton } from "../../components/LinkButton";
 import { EmptyState, Loaded } from "../../components/Loaded";
-import { Pair } from "../../components/Pair";
+import { PageHead } from "../../components/PageHead";
+import { ProcedureIcon } from "../../components/ProcedureIcon";
 import { DraftList } from "./DraftList";
-import { grouped, recent } from "./groups";
+import { grouped, mainGroup, phraseOf } from "./groups";
 import "./launch.css";
 
-/** The catalogue of procedures, with search, groups and those used last. */
+/** The catalogue of procedures, as tiles in groups, with a search. */
 export function Component() {
   const query = useProcedures();
   const [text, setText] = useState("");
   const search = text.trim();
   return (
     <div className="page">
-      <div className="page-head">
-        <div className="grow">
-          <h1>发起事项</h1>
-          <p className="muted">选择要办理的事项。填写中的内容自动保存为草稿。</p>
-        </div>
+      <PageHead title="发起事项">
         <Input
           allowClear
           className="launch-search"
@@ -36,7 +29,7 @@ export function Component() {
           value={text}
           onChange={(e) => setText(e.target.value)}
         />
-      </div>
+      </PageHead>
       {!search && <DraftList />}
       <Loaded query={query}>{(cards) => <Catalogue cards={cards.map(closeIfUnused)} search={search} />}</Loaded>
     </div>
@@ -58,13 +51,12 @@ function Catalogue({ cards, search }: { cards: ProcedureCard[]; search: string }
   ).flatMap((group) => group.cards);
   return (
     <>
-      {!search && <Recent cards={own} />}
       {groups.map((group) => (
         <section key={group.title} className="launch-group" aria-label={group.title}>
-          <h2>{group.title}</h2>
-          <ul className="procedures">
+          {group.title !== mainGroup && <h2>{group.title}</h2>}
+          <ul className="tiles">
             {group.cards.map((card) => (
-              <ProcedureItem key={card.kind} card={card} />
+              <Tile key={card.kind} card={card} isMain={group.title === mainGroup} />
             ))}
           </ul>
         </section>
@@ -78,53 +70,22 @@ function Catalogue({ cards, search }: { cards: ProcedureCard[]; search: string }
           )}
         </div>
       )}
+      <p className="muted">询问、质疑、申诉和认定无效，请在相关的采购或选举办件中发起。</p>
       <Closed cards={closed} open={search !== ""} />
     </>
   );
 }
 
-function Recent({ cards }: { cards: ProcedureCard[] }) {
-  const query = { mine: true, sort: "started", limit: 30 } as const;
-  const filed = useQuery({
-    queryKey: ["launch", ...keys.cases(query)],
-    queryFn: () => data(api.GET("/api/v1/cases", { params: { query } })),
-    staleTime: 0,
-  });
-  const used = recent(cards, filed.data?.items ?? []);
-  if (used.length === 0) {
-    return null;
-  }
+function Tile({ card, isMain }: { card: ProcedureCard; isMain: boolean }) {
   return (
-    <nav className="launch-recent" aria-label="最近发起">
-      <span className="muted">最近发起</span>
-      {used.map((card) => (
-        <Link key={card.kind} to={`/launch/${card.kind}`}>
-          {card.name}
-        </Link>
-      ))}
-    </nav>
-  );
-}
-
-function ProcedureItem({ card }: { card: ProcedureCard }) {
-  return (
-    <li className="panel procedure">
-      <details>
-        <summary>
+    <li>
+      <Link to={`/launch/${card.kind}`} className={isMain ? "panel tile tile-main" : "panel tile"} title={card.summary}>
+        <ProcedureIcon kind={card.kind} tone={isMain ? "solid" : "pale"} />
+        <span>
           <strong>{card.name}</strong>
-          <span className="muted">{card.summary}</span>
-        </summary>
-        <dl>
-          {card.duration && <Pair label="办理时限">{card.duration}</Pair>}
-          <Pair label="所需材料">{card.prepare.length > 0 ? card.prepare.join("、") : "无需准备"}</Pair>
-          <Pair label="审批方">
-            {card.who_decides_depends
-              ? `${card.who_decides.join("、")}（视具体条件确定）`
-              : card.who_decides.join(" → ") || "无需审批"}
-          </Pair>
-        </dl>
-      </details>
-      <LinkButton to={`/launch/${card.kind}`}>{card.start ?? "填写申请"}</LinkButton>
+          <span className="muted">{phraseOf(card)}</span>
+        </span>
+      </Link>
     </li>
   );
 }
@@ -135,7 +96,7 @@ function Closed({ cards, open }: { cards: ProcedureCard[]; open: boolean }) {
     return null;
   }
   return (
-    <details className="panel procedures-closed" open={open}>
+    <details className="procedures-closed" open={open}>
       <summary>本岗位无法发起的事项（{cards.length} 项）</summary>
       <ul>
         {cards.map((card) => (

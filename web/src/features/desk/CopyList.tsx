@@ -54,13 +54,13 @@ function CopyItem({ copy }: { copy: Copy }) {
     <li className="task">
       <div className="task-main">
         <p className="task-title">
-          <Link to={to} onClick={() => !copy.read_at && read.mutate()}>
+          <Link to={to} className="row-link" onClick={() => !copy.read_at && read.mutate()}>
             {copy.case_title}
           </Link>
         </p>
         {copy.gist && <p>{copy.gist}</p>}
         <p className="task-meta">
-          <span className="num">{copy.case}</span>
+          <span className="num only-wide">{copy.case}</span>
           <span>{copy.why}</span>
           {copy.read_at ? (
             <span>
@@ -81,7 +81,7 @@ function CopyItem({ copy }: { copy: Copy }) {
       </div>
       <div className="task-button">
         {copy.read_at ? (
-          <Link to={to} tabIndex={-1}>
+          <Link to={to} tabIndex={-1} className="task-open">
             <Button size="small" aria-label={`查看：${copy.case_title}`}>
               查看
             </Button>

@@ -22,7 +22,7 @@ export function DutyItem({ duty }: { duty: Duty }) {
           <span>{duty.title}</span>
           <Payment of={duty.payment} />
           {duty.note && <span>{duty.note}</span>}
-          {duty.case && <span className="num">{duty.case}</span>}
+          {duty.case && <span className="num only-wide">{duty.case}</span>}
           {duty.vacant && <span className="tag tag-red">无人可办</span>}
         </p>
       </div>
@@ -35,12 +35,8 @@ export function DutyItem({ duty }: { duty: Duty }) {
       </div>
       <div className="task-button">
         {to && (
-          <Link to={to} tabIndex={-1}>
-            <Button
-              size="small"
-              type={duty.my ? "primary" : "default"}
-              aria-label={`${duty.title}，${label} ${duty.matter}`}
-            >
+          <Link to={to} tabIndex={-1} className="task-open">
+            <Button size="small" aria-label={`${duty.title}，${label} ${duty.matter}`}>
               {label}
             </Button>
           </Link>

@@ -1,6 +1,7 @@
 import { Button } from "antd";
 import { Link } from "react-router";
 import { useMe } from "../../app/session";
+import { AwaitedPerson, Reminders, UrgeButton } from "../../components/Awaited";
 import { LinkButton } from "../../components/LinkButton";
 import { EmptyState } from "../../components/Loaded";
 import { LoadedPages } from "../../components/LoadedList";
@@ -34,15 +35,22 @@ export function StartedList({ text }: { text?: string }) {
                   <Link to={`/cases/${encodeURIComponent(c.number)}`}>{c.title}</Link>
                 </p>
                 <p className="task-meta">
-                  <span className="num">{c.number}</span>
+                  <span className="num only-wide">{c.number}</span>
                   <StateTag state={c.state} name={c.end_name ?? c.state_name} />
                   <span>{c.segment}</span>
                   <span>{moment(c.started_at)} 发起</span>
                 </p>
               </div>
-              <div className="task-who">
-                <span className="task-label">当前办理人</span>
-                <span className="task-name">{withWaitWords(c).next_who || (c.closed_at ? "无" : "系统处理中")}</span>
+              <div className="task-who task-awaited">
+                <span className="task-name">
+                  <AwaitedPerson
+                    of={c.awaited}
+                    fallback={withWaitWords(c).next_who || (c.closed_at ? "" : "系统处理中")}
+                  />
+                </span>
+                <span className="task-label task-name">
+                  <Reminders of={c.awaited} short />
+                </span>
               </div>
               <div className="task-due">
                 {c.closed_at ? (
@@ -59,7 +67,8 @@ export function StartedList({ text }: { text?: string }) {
                 )}
               </div>
               <div className="task-button">
-                <Link to={`/cases/${encodeURIComponent(c.number)}`} tabIndex={-1}>
+                <UrgeButton of={c.awaited} />
+                <Link to={`/cases/${encodeURIComponent(c.number)}`} tabIndex={-1} className="task-open">
                   <Button size="small" aria-label={`查看：${c.title}`}>
                     查看
                   </Button>

@@ -3,6 +3,7 @@ import { memo } from "react";
 import { Link } from "react-router";
 import type { TaskRow } from "../../api/types";
 import { useMe } from "../../app/session";
+import { AwaitedPerson, Reminders, UrgeButton } from "../../components/Awaited";
 import { Payment } from "../../components/Payment";
 import { ActingTag, DueTag } from "../../components/Tags";
 import { moment } from "../../lib/dates";
@@ -65,7 +66,7 @@ function Item({ row, preparedBy, onDecide, ticked, onTick }: Props) {
             {task.subject ? ` · ${task.subject}` : ""}
           </span>
           <Payment of={row.payment} />
-          <span className="num">{task.case}</span>
+          <span className="num only-wide">{task.case}</span>
           {preparedBy && <span className="tag tag-accent">{preparedBy}已代拟，待您签发</span>}
           {post && <span className="tag tag-grey">{unit + post.role_name}</span>}
           {task.sign && signs[task.sign] ? <span>{signs[task.sign]}</span> : null}
@@ -88,9 +89,10 @@ function Item({ row, preparedBy, onDecide, ticked, onTick }: Props) {
         )}
       </div>
       <div className="task-button">
+        {!task.my && <UrgeButton of={task.awaited} />}
         {direct ? (
           <Button
-            type="primary"
+            className="task-open"
             size="small"
             aria-label={`办理：${task.case_title}${whose}`}
             onClick={() => onDecide(task.id)}
@@ -98,12 +100,8 @@ function Item({ row, preparedBy, onDecide, ticked, onTick }: Props) {
             办理
           </Button>
         ) : (
-          <Link to={first?.link ?? to} tabIndex={-1}>
-            <Button
-              size="small"
-              type={first ? "primary" : "default"}
-              aria-label={`${first?.label ?? "查看"}：${task.case_title}${whose}`}
-            >
+          <Link to={first?.link ?? to} tabIndex={-1} className="task-open">
+            <Button size="small" aria-label={`${first?.label ?? "查看"}：${task.case_title}${whose}`}>
               {first?.label ?? "查看"}
             </Button>
           </Link>
@@ -115,16 +113,23 @@ function Item({ row, preparedBy, onDecide, ticked, onTick }: Props) {
 
 /** Of one's own task who asks; of somebody else's who is waited for, or who has done it. */
 function Who({ row: { task } }: { row: TaskRow }) {
-  const [label, name] =
-    task.state !== "open" && task.state !== "blocked"
-      ? ["办理人", task.actor_name || task.holder.unit_name]
-      : task.my
-        ? ["来自", task.applicant]
-        : [task.optional ? "可办理人员" : "当前办理人", holderTitle(task.holder)];
+  const isOpen = task.state === "open" || task.state === "blocked";
+  if (isOpen && !task.my) {
+    return (
+      <div className="task-who task-awaited">
+        <span className="task-name">
+          <AwaitedPerson of={task.awaited} fallback={holderTitle(task.holder)} />
+        </span>
+        <span className="task-label task-name">
+          <Reminders of={task.awaited} short />
+        </span>
+      </div>
+    );
+  }
   return (
     <div className="task-who">
-      <span className={task.my ? "visually-hidden" : "task-label"}>{label}</span>
-      <span className="task-name">{name}</span>
+      <span className={isOpen ? "visually-hidden" : "task-label"}>{isOpen ? "来自" : "办理人"}</span>
+      <span className="task-name">{isOpen ? task.applicant : task.actor_name || task.holder.unit_name}</span>
     </div>
   );
 }

@@ -26,7 +26,7 @@ it("counts every row below the list, and says which of them nobody waits for", (
   const tasks = [..."abcdefg"].map((id) => task(id));
   const amendment = { task: { id: "amend", optional: true } } as TaskRow;
   expect(describeTotal([...tasks, ...duties.slice(1)], "todo")).toBe("共 9 条，已全部显示");
-  expect(describeTotal([...tasks, amendment, ...duties], "todo")).toBe("共 11 条，其中 2 条为按需办理，不计入待办数");
+  expect(describeTotal([...tasks, amendment, ...duties], "todo")).toBe("共 11 条，其中 2 条为可选，不计入待办数");
   expect(describeTotal([amendment], "done")).toBe("");
 });
 

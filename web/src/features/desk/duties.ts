@@ -108,7 +108,7 @@ export function mergeRows(tasks: TaskRow[], duties: Duty[], sort: TaskFilter["so
 export function describeTotal(rows: DeskRow[], box: TaskFilter["box"]): string {
   const optional = box === "todo" ? rows.filter((row) => (isDuty(row) ? row : row.task).optional).length : 0;
   if (optional > 0) {
-    return `共 ${rows.length} 条，其中 ${optional} 条为按需办理，不计入待办数`;
+    return `共 ${rows.length} 条，其中 ${optional} 条为可选，不计入待办数`;
   }
   return rows.length > shortList ? `共 ${rows.length} 条，已全部显示` : "";
 }

@@ -13,7 +13,7 @@ export function useRowKeys() {
       const rows = [...list.current.children];
       const at = rows.findIndex((row) => row.contains(document.activeElement));
       const next = at < 0 ? 0 : Math.min(Math.max(at + step, 0), rows.length - 1);
-      rows[next]?.querySelector<HTMLElement>(".task-button button")?.focus();
+      rows[next]?.querySelector<HTMLElement>(".task-button > button, .task-button > a > button")?.focus();
       rows[next]?.scrollIntoView({ block: "nearest" });
     };
     document.addEventListener("keydown", press);

@@ -101,14 +101,14 @@ function Contents({ ledger, filter }: { ledger: Ledger; filter: LedgerFilter }) 
         </section>
       )}
       <Refusals refusals={ledger.refusals} filter={filter} />
-      <section className="panel panel-pad" aria-labelledby="burden-notes">
-        <h2 id="burden-notes">统计口径</h2>
+      <details className="panel panel-pad">
+        <summary>统计口径</summary>
         <ol className="burden-notes">
           {ledger.notes.map((note) => (
             <li key={note}>{note}</li>
           ))}
         </ol>
-      </section>
+      </details>
       {openRow && openColumn && (
         <CasesDrawer
           filter={filter}

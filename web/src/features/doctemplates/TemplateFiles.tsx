@@ -61,7 +61,7 @@ export function TemplateFiles({ district, kind }: { district: string; kind: Docu
         <Alert
           type={check.data.word_only || check.data.notes ? "warning" : "info"}
           showIcon
-          title={`“${check.variables.name}”校验通过，尚未保存。请查看下方预览。`}
+          title={`“${check.variables.name}”检查通过，尚未保存。请查看下方预览。`}
           description={
             <>
               <Review of={check.data} />

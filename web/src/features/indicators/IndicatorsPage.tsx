@@ -127,14 +127,14 @@ function Line({ of: i, onOpen }: { of: Scored; onOpen: () => void }) {
   const { counted } = i.score;
   return (
     <tr>
-      <th scope="row">
-        <strong>{i.title}</strong>
+      <th scope="row" title={i.from}>
+        {i.title}
       </th>
       <td data-title="实际">
         {counted ? (
           <button
             type="button"
-            className="indicator-link"
+            className="link-button"
             aria-label={`${i.title} ${fraction(i)}，查看来源`}
             onClick={onOpen}
           >

@@ -27,7 +27,7 @@ export function RowTable({ of: register, rows, onOpen }: Props) {
   const stated = register.states.length > 0;
   const own = shownColumns(others, maxColumns - (stated ? 4 : 3));
   const name = (r: RegisterRow) => (
-    <button type="button" className="register-link register-name" onClick={() => onOpen(r.id)}>
+    <button type="button" className="link-button register-name" onClick={() => onOpen(r.id)}>
       {r.name}
     </button>
   );
@@ -109,7 +109,7 @@ function Latest({ of: r, onOpen }: { of: RegisterRow; onOpen: Props["onOpen"] })
         <span className="register-sub">
           {shortDay(dayOf(last.at))}{" "}
           {cases > 1 && (
-            <button type="button" className="register-link" onClick={() => onOpen(r.id)}>
+            <button type="button" className="link-button" onClick={() => onOpen(r.id)}>
               共 {cases} 件
             </button>
           )}

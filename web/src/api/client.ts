@@ -53,6 +53,9 @@ const middleware: Middleware = {
 export const api = createClient<paths>({ baseUrl: base, credentials: "same-origin", fetch: fetchWithReauth });
 api.use(middleware);
 
+/** Writes a list in a query as values separated by commas, as most routes expect it. */
+export const querySerializer = { array: { style: "form", explode: false } } as const;
+
 /** The Idempotency-Key header for a given key. */
 export function idempotent(key: string): { [keyHeader]: string } {
   return { [keyHeader]: key };

@@ -6,6 +6,7 @@ import { Link, useNavigate } from "react-router";
 import { api, data } from "../api/client";
 import { keys } from "../api/keys";
 import { HandbookLink } from "../components/HandbookLink";
+import { Avatar } from "../components/Person";
 import { PlainForm } from "../components/PlainForm";
 import { useIsNarrow } from "../components/useIsNarrow";
 import { Inbox } from "../features/inbox/Inbox";
@@ -101,6 +102,7 @@ function PostMenu() {
         className="who"
         aria-label={`${me.user.name}，${me.active.unit_name} ${me.active.role_name}，打开菜单`}
       >
+        <Avatar name={me.user.name} />
         <span className="who-text">
           <span className="who-name">{me.user.name}</span>
           <span className="who-post">

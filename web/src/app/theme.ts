@@ -55,6 +55,7 @@ export const theme: ThemeConfig = {
     // Field errors are not red, which is reserved for missed deadlines and destructive actions.
     Form: { labelRequiredMarkColor: colors.amber, itemMarginBottom: 20 },
     Button: { defaultShadow: "none", primaryShadow: "none", dangerShadow: "none", fontWeight: 500 },
+    Segmented: { trackBg: "#e7ebea" },
     Tabs: { horizontalItemPadding: "10px 0", horizontalItemGutter: 24 },
     Card: { bodyPadding: 20, headerFontSize: 15 },
   },

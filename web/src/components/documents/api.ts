@@ -1,5 +1,5 @@
 import { useQuery } from "@tanstack/react-query";
-import { api, data } from "../../api/client";
+import { api, data, querySerializer } from "../../api/client";
 import { keys } from "../../api/keys";
 import { saveBlob } from "../../lib/files";
 import { type DocumentChoice, fileNameOf } from "./choice";
@@ -13,8 +13,6 @@ export function useDocuments(cases: string[]) {
       (await data(api.GET("/api/v1/documents", { params: { query: { case: cases } }, querySerializer }))).items,
   });
 }
-
-const querySerializer = { array: { style: "form", explode: false } } as const;
 
 function request({ kind, cases, id, current, filter = [] }: DocumentChoice) {
   // Cases are separated by commas. A filter may hold one, so it is repeated instead.

@@ -2,8 +2,7 @@ import type { ReactNode } from "react";
 import type { Case } from "../../api/types";
 import { SortHead } from "../../components/SortHead";
 import { useFilters } from "../../components/useFilters";
-import { dayOf, plainDay } from "../../lib/dates";
-import { AmountCell, HolderCell, StepCell, TimeLeftCell, TitleCell } from "./cells";
+import { AmountCell, HolderCell, StartCell, StepCell, TimeLeftCell, TitleCell } from "./cells";
 import type { CaseFilter } from "./filter";
 import { TickBox } from "./TickBox";
 import type { Ticks } from "./ticked";
@@ -19,12 +18,12 @@ interface Column {
 
 const columns: Column[] = [
   { title: "办件", key: "title", render: (c) => <TitleCell of={c} /> },
-  { title: "编号", key: "number", width: 140, render: (c) => c.number },
-  { title: "环节", key: "step", width: 150, render: (c) => <StepCell of={c} /> },
-  { title: "当前办理人", key: "holder", width: 176, render: (c) => <HolderCell of={c} /> },
-  { title: "期限", key: "due", width: 136, sort: "due", render: (c) => <TimeLeftCell of={c} /> },
-  { title: "发起", key: "started", width: 96, sort: "started", render: (c) => plainDay(dayOf(c.started_at)) },
-  { title: "金额（元）", key: "amount", width: 128, sort: "amount", render: (c) => <AmountCell of={c} /> },
+  { title: "编号", key: "number", width: 136, render: (c) => c.number },
+  { title: "环节", key: "step", width: 144, render: (c) => <StepCell of={c} /> },
+  { title: "当前办理人", key: "holder", width: 208, render: (c) => <HolderCell of={c} /> },
+  { title: "期限", key: "due", width: 132, sort: "due", render: (c) => <TimeLeftCell of={c} /> },
+  { title: "发起", key: "started", width: 96, sort: "started", render: (c) => <StartCell of={c} /> },
+  { title: "金额（元）", key: "amount", width: 120, sort: "amount", render: (c) => <AmountCell of={c} /> },
 ];
 
 /** The list of cases, one line for each. On a phone the style sheet turns a row into a card. */

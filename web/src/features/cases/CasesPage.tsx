@@ -1,5 +1,5 @@
 import { useState } from "react";
-import { api, data } from "../../api/client";
+import { api, data, querySerializer } from "../../api/client";
 import { keys } from "../../api/keys";
 import { useProcedures } from "../../api/procedures";
 import { ExportButton } from "../../components/ExportButton";
@@ -33,7 +33,12 @@ export function Component() {
   const [search, set] = useFilters();
   const filter = readFilter(search);
   const pages = usePages(keys.cases(filter), (after) =>
-    data(api.GET("/api/v1/cases", { params: { query: { ...filter, ...compact({ after }), total: true, limit: 50 } } })),
+    data(
+      api.GET("/api/v1/cases", {
+        params: { query: { ...filter, ...compact({ after }), total: true, limit: 50 } },
+        querySerializer,
+      }),
+    ),
   );
 
   const card = useProcedures().data?.find((p) => p.kind === filter.kind);
@@ -53,6 +58,7 @@ export function Component() {
             request={() =>
               api.GET("/api/v1/cases.xlsx", {
                 params: { query: { ...filter, fields: true } },
+                querySerializer,
                 parseAs: "blob",
               })
             }

@@ -1,6 +1,7 @@
 import { CheckCircleOutlined, MinusCircleOutlined } from "@ant-design/icons";
 import { Link } from "react-router";
 import type { Case } from "../../api/types";
+import { useToday } from "../../app/now";
 import { AwaitedPerson, UrgeButton } from "../../components/Awaited";
 import { dayOf, plainDay, shortDay } from "../../lib/dates";
 import { formatYuan } from "../../lib/money";
@@ -68,7 +69,7 @@ export function HolderCell({ of: c }: { of: Case }) {
       <span>
         <AwaitedPerson of={c.awaited} fallback={withWaitWords(c).next_who} />
       </span>
-      {c.open_tasks > 1 && <span className="muted">等 {c.open_tasks} 项</span>}
+      {c.open_tasks > 1 && !cause && <span className="muted">等 {c.open_tasks} 项</span>}
       {cause && <span className="tag tag-yellow">{cause}</span>}
       {c.late && !cause && <UrgeButton of={c.awaited} />}
     </span>
@@ -96,6 +97,12 @@ export function TimeLeftCell({ of: c }: { of: Case }) {
     return <span className={c.late && c.left.tone === "red" ? "text-late" : "text-soon"}>{c.left.text}</span>;
   }
   return shortDay(c.next_day) || nothing;
+}
+
+/** The day of filing. One of another year is in figures, which fit the column. */
+export function StartCell({ of: c }: { of: Case }) {
+  const day = dayOf(c.started_at);
+  return day.slice(0, 4) === useToday().slice(0, 4) ? plainDay(day) : day;
 }
 
 export function AmountCell({ of: c }: { of: Case }) {

@@ -64,7 +64,7 @@ export function MessageRow({ of, onRead, onClose }: { of: Message; onRead: () =>
         )}
         {[...new Set(notes)].map((note, i) => (
           <p key={note} className="message-note">
-            {i === 0 && of.case && !obsolete && <span className={tones[of.kind]}>{of.kind_title} · </span>}
+            {i === 0 && tones[of.kind] && !obsolete && <span className={tones[of.kind]}>{of.kind_title} · </span>}
             {note}
           </p>
         ))}

@@ -19,7 +19,7 @@ const builtIn: Record<string, string[]> = {
 const phrases: Record<string, string> = {
   admission: "申请由社区协助一项工作",
   consent: "请居民表决加装电梯等改造",
-  election: "选举居民委员会",
+  election: "部署一个社区的换届选举",
   purchase: "采购达到限额的服务",
   "small-purchase": "购买限额以下的货物或服务",
   refusal: "拒绝未经准入的工作",

@@ -31,11 +31,11 @@ func (r *Reader) CaseAmounts(ctx context.Context, numbers []string) (map[string]
 	return amounts, nil
 }
 
-const sumAmounts = `WITH amounts AS MATERIALIZED (
-		SELECT number, fen, part_of FROM (?) AS matching JOIN case_words ON case_number = number WHERE fen IS NOT NULL
-	), marked AS (SELECT fen, part_of <> '' AND part_of IN (SELECT number FROM amounts) AS is_part FROM amounts)
-	SELECT count(*), count(CASE WHEN is_part THEN 1 END), CAST(sum(CASE WHEN NOT is_part THEN fen END) AS BIGINT)
-	FROM marked`
+// sumAmounts takes two queries of case numbers: the cases that include others, and all that match.
+const sumAmounts = `SELECT count(*), count(CASE WHEN is_part THEN 1 END),
+		CAST(sum(CASE WHEN NOT is_part THEN fen END) AS BIGINT)
+	FROM (SELECT fen, CASE WHEN part_of = '' THEN FALSE ELSE part_of IN (?) END AS is_part
+		FROM (?) AS matching JOIN case_words ON case_number = number WHERE fen IS NOT NULL) AS amounts`
 
 // CaseTotal counts all the cases that Cases lists for a scope and a filter, and adds their amounts.
 func (r *Reader) CaseTotal(ctx context.Context, s record.Scope, f record.CaseFilter) (money.CaseTotal, error) {
@@ -52,7 +52,9 @@ func (r *Reader) CaseTotal(ctx context.Context, s record.Scope, f record.CaseFil
 			return db.Wrap(err, "count cases")
 		}
 
-		sums := db.Fresh(tx).Raw(sumAmounts, matching.Select("number"))
+		wholes := matching.Select("number").
+			Where("number IN (SELECT part_of FROM case_words WHERE fen IS NOT NULL AND part_of <> '')")
+		sums := db.Fresh(tx).Raw(sumAmounts, wholes, matching.Select("number"))
 		return db.Wrap(sums.Row().Scan(&t.WithAmount, &t.Parts, &t.Fen), "add the amounts of cases")
 	})
 	return t, err

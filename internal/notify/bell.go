@@ -48,12 +48,13 @@ func (d Delivery) shortText() string {
 		return text
 	}
 
-	title := "「" + d.Message.Title + "」"
+	title := "「" + d.Message.titleWithGist() + "」"
 	named := d.Case + title
 	return strings.NewReplacer(
 		"您有一件新待办："+named+"的", "请办理",
 		" "+named+"的「", "「",
 		named+"的「", "「",
+		"您发起的 "+named+"：", "",
 		" "+named, "办件",
 		named+"：", "",
 		named, "",

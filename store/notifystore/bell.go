@@ -17,6 +17,7 @@ const (
 	counted = "kind <> 'opened' AND " + unread
 
 	// newestOfCase leaves out a message if there is a newer one about its case, and a digest if there is a newer one.
+	// The empty concatenation makes the databases use the index by case, and not the one by user.
 	newestOfCase = `CASE WHEN case_number <> '' THEN NOT EXISTS (SELECT 1 FROM deliveries AS newer
 			WHERE newer.case_number = deliveries.case_number AND newer.n > deliveries.n
 			AND newer.user_id || '' = deliveries.user_id AND newer.channel = 'inapp')

@@ -44,6 +44,7 @@ export function MessageRow({ of, onRead, onClose }: { of: Message; onRead: () =>
     targets[of.kind] ??
     features.map((f) => f.messageTarget?.(of)).find(Boolean) ??
     caseLinkOf(obsolete ? { ...of, task: undefined } : of);
+  const withoutYear = (text: string) => text.replace(new RegExp(`${today.slice(0, 4)}年(?=\\d+月\\d+日)`, "g"), "");
   const follow = () => {
     if (of.unread) {
       onRead();
@@ -63,9 +64,9 @@ export function MessageRow({ of, onRead, onClose }: { of: Message; onRead: () =>
           <span className="message-subject">{heading}</span>
         )}
         {[...new Set(notes)].map((note, i) => (
-          <p key={note} className="message-note">
+          <p key={note} className={i === 0 ? "message-note" : "message-note message-earlier"} title={note}>
             {i === 0 && tones[of.kind] && !obsolete && <span className={tones[of.kind]}>{of.kind_title} · </span>}
-            {note}
+            {withoutYear(note)}
           </p>
         ))}
         {lines.length > 0 && (
@@ -78,7 +79,7 @@ export function MessageRow({ of, onRead, onClose }: { of: Message; onRead: () =>
                 >
                   {line.title}
                 </Link>
-                <span className="muted">{line.note}</span>
+                <span className="muted">{withoutYear(line.note)}</span>
               </li>
             ))}
             {more && <li className="muted">另有 {more} 件未列出</li>}

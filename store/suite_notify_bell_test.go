@@ -30,8 +30,8 @@ func testBell(t *testing.T, b storetest.Bundle) {
 				Title:  "结对共建",
 				Remark: remark,
 			}}))
+			fanOut(t, b, tick())
 		}
-		fanOut(t, b, tick())
 	}
 	read := func(onlyUnread bool, unread int) []notify.BellRow {
 		t.Helper()

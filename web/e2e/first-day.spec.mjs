@@ -304,7 +304,7 @@ describe("a district's first day", { concurrency: 1 }, () => {
       .getByText(/^东湖街道，/)
       .waitFor();
     await page.getByRole("region", { name: "各事项" }).getByRole("link", { name: "合计在办 4" }).click();
-    await page.locator(".only-wide .ant-table-row", { hasText: election }).waitFor();
+    await page.locator(".case-table tr", { hasText: election }).waitFor();
   });
 
   step("takes the district's own list, and lets nobody use the address again", async (page) => {

@@ -3,13 +3,11 @@ import { api, data, querySerializer } from "../../api/client";
 import { keys } from "../../api/keys";
 import { useProcedures } from "../../api/procedures";
 import { ExportButton } from "../../components/ExportButton";
-import { LinkButton } from "../../components/LinkButton";
 import { ListPage } from "../../components/ListPage";
 import { useFilters } from "../../components/useFilters";
 import { usePages } from "../../components/usePages";
 import { compact } from "../../lib/filters";
-import { useOperates } from "../ops/api";
-import { batchLink } from "../ops/batchLink";
+import { BatchButton } from "../ops/BatchButton";
 import { AlterationNote } from "./AlterationNote";
 import { CaseFilters } from "./CaseFilters";
 import { CaseTable } from "./CaseTable";
@@ -24,9 +22,6 @@ import "./cases.css";
 
 /** The parameters with which the counts by stage still describe the list. */
 const ofStageCounts = ["kind", "segment", "open", "sort"];
-
-/** The parameters that a batch knows. With any other it would take more than the list shows. */
-const ofBatches = ["kind", "state", "open", "card", "unit", "text", "sort"];
 
 /** Lists the cases that the user may see, with filters that are kept in the URL. */
 export function Component() {
@@ -46,14 +41,13 @@ export function Component() {
   const [ticked, setTicked] = useState<string[]>([]);
   const hasTicks = lists.notices || lists.payouts;
   const ticks = hasTicks ? { numbers: tickedAmong(pages.data ?? [], ticked), onChange: setTicked } : undefined;
-  const offersBatch = useOperates() && Object.keys(filter).every((name) => ofBatches.includes(name));
 
   return (
     <ListPage
       title="办件"
       actions={
         <>
-          {offersBatch && <LinkButton to={batchLink("cases", { ...filter, kinds: undefined })}>批量处置…</LinkButton>}
+          <BatchButton filter={filter} />
           <ExportButton
             request={() =>
               api.GET("/api/v1/cases.xlsx", {

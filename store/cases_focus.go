@@ -85,13 +85,19 @@ func within(column string, d record.Days) db.Condition {
 	return db.Where(column+" >= ? AND "+column+" < ?", from, to)
 }
 
-// periodConditions returns the conditions for the periods of f. The last change of a closed case is its end.
+// endedWithin is the condition that the case with an alias has ended in a period. The last change of a closed case is
+// its end. With open = FALSE in place of NOT, SQLite would read all closed cases by another index.
+func endedWithin(alias string, d record.Days) db.Condition {
+	return db.Where("NOT " + alias + ".open").And(within(alias+".changed_at", d))
+}
+
+// periodConditions returns the conditions for the periods of f.
 func (r *Reader) periodConditions(f record.CaseFilter) (list []db.Condition) {
 	if !f.Started.IsZero() {
 		list = append(list, within("cases.started_at", f.Started))
 	}
 	if !f.Closed.IsZero() {
-		list = append(list, db.Where("cases.open = FALSE").And(within("cases.changed_at", f.Closed)))
+		list = append(list, endedWithin(casesTable, f.Closed))
 	}
 	if !f.Due.IsZero() {
 		isDue := hasWork(r.comingWork(boundsOf(f.Due)), nil, record.CaseFilter{})

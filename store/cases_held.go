@@ -202,7 +202,7 @@ func (r *Reader) chosenByFocus(s record.Scope, f record.CaseFilter) (c db.Condit
 	}
 	if f.OnTime != nil {
 		untimely := hasWork(untimelyWork(f.Closed), s, f)
-		c = c.And(db.Where("cases.open = FALSE"))
+		c = c.And(endedWithin(casesTable, f.Closed))
 		if *f.OnTime {
 			untimely = db.Where("NOT "+untimely.SQL(), untimely.Args()...)
 		}

@@ -81,7 +81,7 @@ func (r *Reader) lateWorkOn(day calendar.Date, now time.Time) db.Condition {
 // time: a task that ended late, or that only an earlier day makes timely. A case that has missed a deadline although no
 // holder was late, such as a period of the whole case, counts for the unit that filed it.
 func untimelyWork(closed record.Days) db.Condition {
-	ended := db.Where("ended.open = FALSE").And(within("ended.changed_at", closed))
+	ended := endedWithin("ended", closed)
 	return db.UnionAll(
 		db.Where(`SELECT p.case_number, p.unit FROM cases AS ended CROSS JOIN spells AS p
 			WHERE p.case_number = ended.number AND (p.late OR p.card = ?)`, backfilledCard).And(ended),

@@ -186,6 +186,16 @@ func TestPlansOfTheDesk(t *testing.T) {
 			want:      `INDEX tasks_(board|open) `,
 			forbidden: `^SCAN (tasks|waits|case_areas|case_holders|filed|named|waiting)\b`,
 		},
+		"cases that ended in a period": {
+			read: func() error {
+				days := record.Days{From: inSeptember(1), To: inSeptember(30)}
+				f := record.CaseFilter{Closed: days, OnTime: new(false), HeldBy: record.HeldByOwn, Now: storetest.Now}
+				_, err := reader.Tally(ctx, deputy, f, nil)
+				return err
+			},
+			want:      `INDEX cases_changed `,
+			forbidden: `cases_open_due|^SCAN (cases|ended|p)\b`,
+		},
 		"own shares": {
 			read: func() error {
 				_, err := reader.OwnShares(ctx, deputy, record.CaseFilter{}, []string{"1", "2"})

@@ -197,6 +197,7 @@ func runSuite(t *testing.T, url func(testing.TB) string) {
 		"Notify/Deputies":             testFanOutDeputies,
 		"Notify/Channels":             testFanOutChannels,
 		"Notify/Claim":                testClaim,
+		"Notify/TaskNews":             testTaskNews,
 		"Notify/Lost":                 testClaimLost,
 		"Notify/Overtaken":            testClaimOvertaken,
 		"Notify/Dropped":              testClaimDropped,

@@ -57,8 +57,8 @@ interface UrgeProps {
   of?: Awaited;
   /** It is the page's filled button. */
   primary?: boolean;
-  /** The number of holders in the task's stage, if all of them are to be urged. */
-  all?: number;
+  /** Tasks of the same case, one of each stage, to urge everybody in those stages. */
+  all?: string[];
 }
 
 /** Urges the holder of a task (催办). It is greyed while that has to wait, and absent if the user has no cause or right. */
@@ -72,11 +72,10 @@ function Urge({ of, primary, all }: UrgeProps & { of: Awaited }) {
   const act = useAct(of.task.slice(0, of.task.lastIndexOf(".")));
   const send = async () => {
     try {
-      await act.mutateAsync({
-        offer: { action: "urge", task: of.task } as ActionOffer,
-        input: all ? { all: true } : {},
-      });
-      message.success(all ? `已催办 ${all} 项待办` : `已催办${of.who}`);
+      for (const task of all ?? [of.task]) {
+        await act.mutateAsync({ offer: { action: "urge", task } as ActionOffer, input: all ? { all: true } : {} });
+      }
+      message.success(all ? "已全部催办" : `已催办${of.who}`);
       void client.invalidateQueries(); // any list may show the task
     } catch (error) {
       message.warning(errorMessage(error), 6);

@@ -75,7 +75,7 @@ function First({ task, isMain }: { task: Task; isMain: boolean }) {
 function Others({ tasks, lead, first }: { tasks: Task[]; lead: string; first?: Task }) {
   const unread = tasks.filter((t) => t.awaited && !t.awaited.read).length;
   const urgeable = [...(first ? [first] : []), ...tasks].filter((t) => t.awaited?.may_urge && t.state === "open");
-  const ofStage = urgeable.filter((t) => t.stage === urgeable[0]?.stage);
+  const oneOfEachStage = [...new Map(urgeable.map((t) => [t.stage, t.id])).values()];
   const list = (
     <ul>
       {tasks.map((t) => (
@@ -93,7 +93,7 @@ function Others({ tasks, lead, first }: { tasks: Task[]; lead: string; first?: T
       ))}
     </ul>
   );
-  if (tasks.length === 1 && ofStage.length < 2) {
+  if (tasks.length === 1 && urgeable.length < 2) {
     return <div className="awaiting-others">{list}</div>;
   }
   return (
@@ -104,7 +104,7 @@ function Others({ tasks, lead, first }: { tasks: Task[]; lead: string; first?: T
         </summary>
         {list}
       </details>
-      {ofStage.length > 1 && <UrgeButton of={ofStage[0]?.awaited} all={ofStage.length} />}
+      {urgeable.length > 1 && <UrgeButton of={urgeable[0]?.awaited} all={oneOfEachStage} />}
     </div>
   );
 }

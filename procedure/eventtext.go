@@ -225,7 +225,7 @@ var describers = map[EventType]describer{
 		case p.Ground == GroundSuspension:
 			text = "「" + p.Title + "」因挂起顺延"
 		case p.Ground == GroundGrace:
-			text, why = "「"+p.Title+"」延长", "依据：系统默认：已进入会审的紧急事项，另留登记和公布会议结果的时间。"
+			text, why = "「"+p.Title+"」延长", "已进入会审的紧急事项，另留登记和公布会议结果的时间。"
 		case p.Ground == GroundHold:
 			text = "「" + p.Title + "」因等待确认更正顺延"
 		case e.Actor == SystemEngine && p.Deadline.Day.String() < p.Was: // the day from which it is planned has moved
@@ -424,9 +424,10 @@ func describeTaskMove(e Event, p Moved) string {
 	return text + "。"
 }
 
-// citeBasis returns the sentence that cites a legal basis (依据：…。), or "" if the basis has no text.
+// citeBasis returns the sentence that cites a legal basis (依据：…。), or "" if the basis has no text
+// or is only a default of the product.
 func citeBasis(b Basis) string {
-	if b.Text == "" {
+	if b.Text == "" || strings.HasPrefix(b.Text, "系统默认") {
 		return ""
 	}
 	return FullStop("依据：" + b.Text)

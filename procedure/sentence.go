@@ -139,7 +139,7 @@ func (s Situation) Say() Sentence {
 func (p Pending) Say(now time.Time) Sentence {
 	if p.Optional && p.Suspended == nil {
 		return sentenceBuilder{}.addStrong(p.Holder.Title()).
-			addPlain(" 可按需办理「" + p.Title + "」，未办理不影响办件流转。").build(ToneNormal)
+			addPlain(" 可以办理「" + p.Title + "」，该项为可选，未办理不影响办件流转。").build(ToneNormal)
 	}
 	said := Situation{Now: now, State: Running, Open: []Pending{p}, Pause: p.Pause, Suspended: p.Suspended}.Say()
 	if said.Tone == ToneRed && !p.Unmanned && !p.isLate() { // the stage is late, but not this holder

@@ -46,6 +46,6 @@ func TestAPurchaseWaitsForItsSuppliers(t *testing.T) {
 
 		var desk record.Page[cases.TaskRow]
 		s.Clerk().Get("/tasks?box=todo").Into(&desk)
-		require.Contains(t, desk.Items[0].Sentence.Text, "可按需办理「澄清和修改」")
+		require.Contains(t, desk.Items[0].Sentence.Text, "「澄清和修改」，该项为可选")
 	})
 }

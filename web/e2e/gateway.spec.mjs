@@ -204,7 +204,7 @@ it("takes a complaint about the administrator on a phone, and brings the answer"
     await told(page, "已提交");
 
     await as("dc.hua");
-    await page.locator(".task-title").getByRole("link", { name: "投诉建议" }).click();
+    await page.locator(".task", { hasText: "投诉建议" }).click();
     await page.getByText("<b>请查</b>").waitFor();
     assert.ok((await overflow(page)) <= 0);
     await shot(page, "feedback-waiting");

@@ -29,7 +29,7 @@ export function Rulings({ board, number }: Props) {
 
 /** The links that start a complaint or an annulment, with the election and its community filled in. */
 function StartRuling({ number }: { number: string }) {
-  const state = { referred: { election: number, community: useCase(number).data?.form.community } };
+  const state = { referred: { election: number, community: useCase(number).data?.filing.form.community } };
   return (
     <p className="muted">
       对结果有异议的，由街道或区级机关

@@ -28,6 +28,8 @@ export const screenChapters: [pattern: string, chapter: string][] = [
   ["/registers", "registers"],
   ["/payments", "registers#付款明细"],
   ["/overview", "overview#总览和超期办件"],
+  ["/reports", "overview#总览和超期办件"],
+  ["/deadlines", "overview#总览和超期办件"],
   ["/burden", "overview#减负台账"],
   ["/indicators/*", "overview#指标"],
   ["/ops/health", "monitoring#系统健康"],

@@ -30,11 +30,11 @@ func TestOperatorListsWhomRemindersDoNotReach(t *testing.T) {
 	require.NotContains(t, reasons(), "clerk")
 	require.Equal(t, "未填写邮箱", reasons()["member"])
 
-	vacant := procedure.Holder{Unit: "XW-CZ", UnitName: "区财政局", Role: procedure.StreetCashier}
+	vacant := procedure.Holder{Unit: "XW-CZ", Role: procedure.StreetCashier}
 	number := w.FileCase(servertest.SampleCase())
 	w.Tells(vacant, number, "first")
 	w.Tells(vacant, number, "second")
 	w.Tells(procedure.Holder{Unit: "HC", UnitName: "邻区", Role: procedure.StreetCashier}, number, "third")
 	posts := slicex.Index(read().Posts, func(p notify.VacantAddressee) (string, int) { return p.Name, p.Messages })
-	require.Equal(t, map[string]int{vacant.Post(): 2}, posts)
+	require.Equal(t, map[string]int{"区财政局的" + vacant.PostTitle(): 2}, posts)
 }

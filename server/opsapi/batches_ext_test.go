@@ -66,7 +66,7 @@ func TestBatch_DryRunThenRun(t *testing.T) {
 	items := itemsOf(w, c, b)
 	require.Equal(t, "本办件当前无待办，无法「催办」。", items[3].Plan)
 	require.Equal(t, ops.ItemSkipped, items[3].State)
-	require.Equal(t, "催办：「会审」，现由区财政局联审成员办理。", items[0].Plan)
+	require.Equal(t, "催办：「会审」，现由区财政局（联审成员）办理。", items[0].Plan)
 	require.Equal(t, tasks[0], items[0].Task)
 
 	addCases(w, 5) // what comes later does not belong to it

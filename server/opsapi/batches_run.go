@@ -156,10 +156,10 @@ func describePlan(a cases.Prepared, order RemedyOrder) string {
 
 // describeHolder returns a person, or a unit with its post. It does not repeat the unit's name.
 func describeHolder(h procedure.Holder) string {
-	if h.User != "" {
+	if h.User != "" || h.RoleName == "" {
 		return h.Title()
 	}
-	return h.UnitName + strings.TrimPrefix(h.RoleName, h.UnitName)
+	return h.UnitName + "（" + strings.TrimPrefix(h.RoleName, h.UnitName) + "）"
 }
 
 // itemRetryDelay is how long a batch waits after a case that did not respond.

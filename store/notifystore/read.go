@@ -197,20 +197,22 @@ func (r *Reader) NotifyBacklog(ctx context.Context, t notify.Tick) (notify.Backl
 // latest first.
 func (r *Reader) VacantAddressees(ctx context.Context, area string) ([]notify.VacantAddressee, error) {
 	scan := func(rows *sql.Rows) (a notify.VacantAddressee, err error) {
-		var body string
+		var body, unit string
 		var last int64
-		if err := rows.Scan(&body, &a.Messages, &last); err != nil {
+		if err := rows.Scan(&body, &unit, &a.Messages, &last); err != nil {
 			return a, err
 		}
 		m, err := db.Decode[notify.Message](body)
+		m.To.UnitName = unit // a message need not have it
 		a.Name, a.Last = m.To.Post(), db.Moment(last)
 		return a, err
 	}
 
 	tx := r.db.Read(ctx)
-	return db.Gather(tx, "the messages without a recipient", scan, `SELECT max(body), count(*), max(at) FROM outbox
+	return db.Gather(tx, "the messages without a recipient", scan,
+		`SELECT max(body), (SELECT name FROM units WHERE code = outbox.unit), count(*), max(at) FROM outbox
 		WHERE told = 0 AND fanned < 9223372036854775807 AND unit IN (?)
-		GROUP BY unit, role, user_id ORDER BY 3 DESC, unit, role, user_id`, store.UnitsUnderPath(tx, area))
+		GROUP BY unit, role, user_id ORDER BY 4 DESC, unit, role, user_id`, store.UnitsUnderPath(tx, area))
 }
 
 // Undelivered lists up to limit failed deliveries, oldest first, whose case and task are open and whose message the

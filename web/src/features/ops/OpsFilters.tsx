@@ -27,7 +27,7 @@ export function OpsFilters({ table }: { table: Monitor }) {
       {filter.state && <FilterTag name="state">{filter.state === "all" ? "含已解决" : "已解决"}</FilterTag>}
       {filter.case && <FilterTag name="case">办件 {filter.case}</FilterTag>}
       {filter.pile && !table.piles.some((p) => p.key === filter.pile) && <FilterTag name="pile">指定环节</FilterTag>}
-      <TextFilter placeholder="办件、环节、跟进人" width={180} />
+      <TextFilter placeholder="办件、环节" width={180} />
       <UnitFilter label="承办单位" placeholder="全部单位" width={140} />
       <SelectFilter
         name="kind"

@@ -48,7 +48,7 @@ export function OpsRow({ of, today, isProposed, ticked, onTick }: Props) {
       <td className="ops-person">
         <span className="person">
           <AwaitedPerson of={of.awaited} fallback={of.responsible || of.unit_name} />
-          {of.awaited && <span className="person-unit">{of.unit_name}</span>}
+          {of.awaited && of.awaited.nobody !== "disabled" && <span className="person-unit">{of.unit_name}</span>}
         </span>
       </td>
       <td className="ops-days cell-right">

@@ -23,7 +23,8 @@ export function Unreached() {
             <Button onClick={() => setOpen(true)}>无接收人 {posts.reduce((n, p) => n + p.messages, 0)} 条</Button>
           )}
           <Drawer open={isOpen} onClose={() => setOpen(false)} size={isNarrow ? "100%" : 720} title="收不到提醒的人员">
-            <div className="stack">
+            {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the drawer scrolls, and has nothing else to focus */}
+            <div className="stack" tabIndex={0}>
               {posts.length > 0 && (
                 <PlainTable titles={["无人接收的岗位或人员", "通知", "最近一次"]}>
                   {posts.map((p) => (

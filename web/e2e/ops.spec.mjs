@@ -2,7 +2,7 @@
 // waited for is told.
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { both } from "./access.mjs";
+import { both, violations } from "./access.mjs";
 import { choose, enter, find, go, serving, shot, sizes, told } from "./browser.mjs";
 import { opsRow as item } from "./case.mjs";
 import { Play } from "./play.mjs";
@@ -74,7 +74,8 @@ describe("运行监控", () => {
     await enter(page, "office.qian");
     await page.getByRole("button", { name: /^消息，[1-9]/ }).click();
     await page.locator(".message", { hasText: "催办" }).first().waitFor();
-    await both(page, "inbox");
+    await shot(page, "inbox");
+    assert.deepEqual(await violations(page), []);
     await page.getByRole("link", { name: "通知设置" }).click();
     await page.getByRole("checkbox", { name: /^免打扰/ }).check();
     await page.getByRole("button", { name: "保存", exact: true }).click();

@@ -43,6 +43,7 @@ export const screenChapters: [pattern: string, chapter: string][] = [
   ["/account", "accounts#修改密码和动态口令"],
   ["/start", "setup"],
   ["/admin", "setup"],
+  ["/admin/checks", "accounts#身份核实"],
   ["/admin/setup", "setup"],
   ["/admin/users", "accounts"],
   ["/admin/staff", "accounts#批量导入"],

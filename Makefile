@@ -50,7 +50,7 @@ help: ## list the targets
 
 .PHONY: run
 run: program ## build gongzhi and start the demonstration (星梧区) in ./data/demo
-	@bin/gongzhi up --demo --past --data ./data/demo --log ./data/demo.log --listen $(LISTEN)
+	@bin/gongzhi up --demo --past --data ./data/demo --listen $(LISTEN)
 
 ##@ Build
 

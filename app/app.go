@@ -56,8 +56,7 @@ type Demo struct {
 	Now      time.Time // where virtual time begins
 	Speed    int64
 	Password string
-	Tries    map[string]string // the accounts that the login page offers first, each with what to try
-	Busy     func() bool       // reports whether the cases of past months are still being created; optional
+	Busy     func() bool // reports whether the cases of past months are still being created; optional
 	// Seed fills an empty database.
 	Seed func(ctx context.Context, s *stores.Store) error
 }

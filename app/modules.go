@@ -166,7 +166,6 @@ func (c *services) assemble(list []feature) error {
 	if d := c.demo; d != nil {
 		signIn.Demo = true
 		signIn.DemoPassword = d.Password
-		signIn.DemoTries = d.Tries
 		signIn.DemoBusy = d.Busy
 	}
 	var phrase admin.BackupPhrase

@@ -135,6 +135,7 @@ func TestDemoOnly(t *testing.T) {
 	servertest.RefusedWith(t, w.Client().Do(http.MethodGet, "/demo/accounts", nil), 404, "not_found")
 	c := w.As("admin")
 	servertest.RefusedWith(t, c.Do(http.MethodPost, "/clock/jump", `{"to":"next"}`), 404, "not_found")
+	servertest.RefusedWith(t, c.Do(http.MethodGet, "/clock/reminders", nil), 404, "not_found")
 	view := servertest.Read[server.ClockView](t, c.Do(http.MethodGet, "/clock", nil))
 	require.False(t, view.Virtual)
 	require.Nil(t, view.Next)

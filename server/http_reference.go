@@ -5,6 +5,7 @@ import (
 	_ "embed"
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -25,9 +26,17 @@ var referenceFile []byte
 // because the audit log shows them.
 type reference struct {
 	Introduction string
+	Essentials   []essential // in the order in which their examples run
 	Tags         []referenceTag
 	Parameters   map[string]parameterText // by name, for every operation
 	Operations   map[string]operationText // by operation id
+}
+
+// essential is an operation on which the reference opens.
+type essential struct {
+	ID    string
+	Run   string // shell commands that call it in the demo
+	Shows string // the last line that they print
 }
 
 // referenceTag is a group of operations.
@@ -82,9 +91,22 @@ func addReference(doc *huma.OpenAPI) error {
 			if err := texts.Operations[op.OperationID].addTo(op); err != nil {
 				return fmt.Errorf("describe operation %s: %w", op.OperationID, err)
 			}
+			texts.markEssential(op)
 		}
 	}
 	return nil
+}
+
+// markEssential gives an essential operation its place among them, from 1, and its commands.
+func (r reference) markEssential(op *huma.Operation) {
+	i := slices.IndexFunc(r.Essentials, func(e essential) bool { return e.ID == op.OperationID })
+	if i < 0 {
+		return
+	}
+
+	op.Extensions["x-essential"] = i + 1
+	example := fmt.Sprintf("```sh\n%s\n# %s\n```", strings.TrimSpace(r.Essentials[i].Run), r.Essentials[i].Shows)
+	op.Description = joinTexts(example, "\n\n", op.Description)
 }
 
 // tagsOf returns the one tag of a path, or nil if none covers it. An exported list belongs to the list's tag.

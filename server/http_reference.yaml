@@ -10,24 +10,129 @@ introduction: |
   Open an operation, choose an example, and press **Execute**. The browser keeps your session, and the page sends a new
   `Idempotency-Key` with each write.
 
-  1. **Sign in** with [`POST /session`](#/Session/login). Its examples have the accounts for all steps below.
-  2. **Start a case** with [`POST /cases`](#/Cases/startCase), which has an example for each of the four main
-     procedures. Follow it with [`GET /cases/{number}`](#/Cases/case).
-  3. **Let a deadline pass** with [`POST /clock/jump`](#/Demo/jump). Sign in as `office.qian`, who reviews admissions,
-     and see the reminder in [`GET /me/messages`](#/Messages/messages).
+  1. **Sign in** with [`POST /session`](#/Essentials/login). Its examples have the accounts for all steps below.
+  2. **Start a case** with [`POST /cases`](#/Essentials/startCase), which has an example for each of the four main
+     procedures. Follow it with [`GET /cases/{number}`](#/Essentials/case).
+  3. **Let a deadline pass** with [`POST /clock/jump`](#/Essentials/jump). Sign in as `office.qian`, who reviews admissions,
+     and see the reminder in [`GET /me/messages`](#/Essentials/messages).
      If `examples/tour.sh` has already moved the clock, the first example gives 422 `clock.past`. Repeat the second one
      until the task is overdue, or start afresh: stop the demo, delete `data/demo`, and run `make run`.
-  4. **Repair the stuck case** as the operator `ops.bai`: [detect it](#/Incidents/sweepIncidents),
-     [find it](#/Incidents/incidents), and [apply a remedy](#/Incidents/remedyIncident).
-  5. **Answer a task** as `office.qian`: take it from [`GET /tasks`](#/Tasks/tasks), and send
-     [`POST /tasks/{id}/actions`](#/Tasks/actOnTask). [`GET /demo/accounts`](#/Demo/demoAccounts) tells who answers
+  4. **Repair the stuck case** as the operator `ops.bai`: [detect it](#/Essentials/sweepIncidents),
+     [find it](#/Essentials/incidents), and [apply a remedy](#/Essentials/remedyIncident).
+  5. **Answer a task** as `office.qian`: take it from [`GET /tasks`](#/Essentials/tasks), and send
+     [`POST /tasks/{id}/actions`](#/Essentials/actOnTask). [`GET /demo/accounts`](#/Demo/demoAccounts) tells who answers
      the next one.
+  6. **Be told when a case ends.** Poll [`GET /events`](#/Essentials/events) with `type=case.closed`. Or have that
+     event pushed as a signed webhook: [subscribe](#/Essentials/subscribe) with the demo's service account `portal`.
 
-  In the source, `examples/tour.sh` does all this with `curl`, and `docs/api.md` has the rules for all operations.
+  Each of the essential operations begins with commands. Run them in their order in a new demo (`make run`), from the
+  root of the source. They need `curl` 7.82 and `jq`, and [the first](#/Essentials/login) defines the shell functions.
+  `docs/api.md` has the rules for all operations.
   Money is in fen (0.01 yuan), and areas are in 0.01 m². An error has a stable `code` and a Chinese `detail`.
-  Operations outside these steps have a summary in Chinese. Fields are described in English.
+  Most other operations have a summary only in Chinese. Fields are described in English.
 
   长周期基层治理事项的办理接口。写操作除另有注明外，均须携带 Idempotency-Key。
+
+# The reference opens on these. A system test runs the commands in this order, and compares what they print.
+essentials:
+  - id: login
+    run: |
+      U=http://127.0.0.1:8080/api/v1
+      api() { curl -s -b jar -c jar -H "Idempotency-Key: $(cat /proc/sys/kernel/random/uuid)" "$U$@"; }
+      login() { api /session --json '{"login":"'$1'","password":"gongzhi-demo-2026"}' | jq -r .active.role; }
+      login tjj.sun
+    shows: department.clerk
+  - id: procedures
+    run: api /procedures | jq -c '.[] | select(.kind == "admission") | {kind, may_start}'
+    shows: '{"kind":"admission","may_start":true}'
+  - id: procedure
+    run: api /procedures/admission | jq -r .schema.properties.start.format
+    shows: date
+  - id: check
+    run: jq '{form}' examples/admission.json | api /procedures/admission/check --json @- | jq .ok
+    shows: "true"
+  - id: startCase
+    run: |
+      CASE=$(api /cases --json @examples/admission.json | jq -r .number)
+      echo $CASE
+    shows: XW-ZR-2026-032
+  - id: case
+    run: api /cases/$CASE | jq -c '[.case.state, .tasks[0].stage, .tasks[0].day]'
+    shows: '["running","formal-review","2026-09-10"]'
+  - id: cases
+    run: api "/cases?kind=admission&mine=true&sort=started&limit=1" | jq -r '.items[].number'
+    shows: XW-ZR-2026-032
+  - id: jump
+    run: api /clock/jump --json '{"to":"2026-09-11T10:00:00+08:00"}' | jq -r '.now[:10]'
+    shows: "2026-09-11"
+  - id: caseEvents
+    run: |
+      until api /cases/$CASE/events | grep -q '"rung":"red"'; do sleep 1; done
+      api /cases/$CASE/events | jq -c '[.. | objects | select(.data.rung? == "red") | .type]'
+    shows: '["task.reminded"]'
+  - id: messages
+    run: |
+      login office.qian
+      until api /me/messages | jq -e --arg c $CASE 'any(.items[]; .case == $c and .kind == "red")'; do sleep 1; done
+    shows: "true"
+  - id: sweepIncidents
+    run: |
+      login ops.bai
+      api /incidents/sweep -X POST | jq -c .
+    shows: '{"done":true}'
+  - id: incidents
+    run: |
+      INCIDENT=$(api "/incidents?case=$CASE" | jq -r '.items[0].id')
+      api "/incidents?case=$CASE" | jq -r '.items[].kind'
+    shows: overdue
+  - id: incident
+    run: |
+      VERSION=$(api /incidents/$INCIDENT | jq .incident.version)
+      api /incidents/$INCIDENT | jq 'any(.remedies[]; .remedy == "extend" and .allowed)'
+    shows: "true"
+  - id: remedyIncident
+    run: |
+      api /incidents/$INCIDENT/remedies \
+        --json '{"remedy":"extend","version":'$VERSION',"days":3,"reason":"The official was ill."}' |
+        jq -c '.results[] | select(.case == "'$CASE'") | {done}'
+    shows: '{"done":true}'
+  - id: issueToken
+    run: |
+      TOKEN=$(api /service-accounts/portal/tokens --json '{"days":30}' | jq -r .token)
+      curl -s -H "Authorization: Bearer $TOKEN" $U/cases/$CASE | jq -r .case.state
+    shows: running
+  - id: subscribe
+    run: |
+      # Start the demo with GONGZHI_WEBHOOK_HOSTS=http://127.0.0.1:9000,127.0.0.1/32 make run
+      SECRET=$(api /service-accounts/portal/subscriptions \
+        --json '{"url":"http://127.0.0.1:9000/hook","types":["case.closed"]}' | jq -r .secret)
+      echo ${SECRET:0:6}
+    shows: whsec_
+  - id: tasks
+    run: |
+      login office.qian
+      TASK=$(api "/tasks?box=todo&limit=200" | jq -r '.items[].task.id' | grep "^$CASE")
+      echo $TASK
+    shows: XW-ZR-2026-032.4
+  - id: task
+    run: api /tasks/$TASK | jq -c '[.actions[].answer | values]'
+    shows: '["accept","supplement","refuse"]'
+  - id: actOnTask
+    run: |
+      api /tasks/$TASK/actions --json '{"action":"answer","answer":"accept"}' >/dev/null
+      api /tasks/$TASK | jq -r .task.state
+    shows: done
+  - id: actOnCase
+    run: |
+      login tjj.sun
+      api /cases/$CASE/actions --json '{"action":"withdraw","opinion":"The survey is cancelled."}' >/dev/null
+      api /cases/$CASE | jq -r .case.state
+    shows: withdrawn
+  - id: events
+    run: |
+      curl -s -H "Authorization: Bearer $TOKEN" "$U/events?case=$CASE&type=case.closed" |
+        jq -c '.items[] | {type, state: .data.state}'
+    shows: '{"type":"case.closed","state":"withdrawn"}'
 
 # In the order of the page. A path covers those below it, unless another tag has a longer one.
 tags:
@@ -160,6 +265,10 @@ operations:
       here. If the task has a `holder.user`, that is the login. An account with several posts is listed with its first.
     response:
       - {login: tjj.sun, name: 示例-孙一, unit: XW-TJJ, unit_name: 区统计局, role: department.clerk, role_name: 部门经办人}
+
+  enterDemo:
+    summary: Enter the demo without a password
+    description: Only the fictional district has this, and only for accounts that still have the published password.
 
   clock:
     summary: Read the platform's time
@@ -580,30 +689,79 @@ operations:
   # Integration
 
   events:
-    summary: Read the feed of events
+    summary: Learn that a case has ended, or what else has happened
     description: |
       Lists what has happened in the cases that you may see, oldest first. Pass `next` as `after`, or start with
-      `after=now`. While `more` is true, read again at once. `docs/api.md` in the source lists the types.
+      `after=now`. While `more` is true, read again at once; otherwise wait a few seconds. An event has only ids and
+      codes, so fetch the case for its texts. Ignore types that you do not know, since a later release may add some.
 
-  stream:
-    summary: Receive live updates
+      | `type` | Sent when | `data` also has |
+      | --- | --- | --- |
+      | `case.started` | a case is filed | |
+      | `case.phased` | a case goes from decision to execution | `state` |
+      | `case.closed` | a case ends, in whatever way | `state` |
+      | `case.withdrawn` | a case is withdrawn, but stays open until its money is settled | |
+      | `case.suspended`, `case.continued` | a case is suspended, or goes on | |
+      | `case.joined` | a case is joined to another, or parted from it | |
+      | `case.corrected` | a value, an opinion or a reply is corrected | |
+      | `task.opened`, `task.moved`, `task.reopened` | a task reaches a holder | `task`; `stage` if it opens; `yours` |
+      | `task.answered` | a task is answered | `task`, `stage`, `answer` |
+      | `task.closed` | a task ends without an answer | `task` |
+      | `notice.posted` | a public notice appears | |
+      | `ping` | somebody tests a subscription | no `case` |
+      | `system.restored` | a backup is restored, which undoes later events | no `case`; `kept_until` |
+    parameters:
+      type: {description: Only the events of these types., example: [case.closed]}
+      case: {description: Only the events of the case with this number.}
+    response:
+      items:
+        - id: XW-ZR-2026-032_21_K7Q2M4XWPA
+          type: case.closed
+          timestamp: "2026-09-11T02:00:00Z"
+          data: {case: XW-ZR-2026-032, seq: 21, kind: admission, state: withdrawn}
+      next: "812"
+      more: false
+
+  createServiceAccount:
+    summary: Create an account for another system
+    description: Needs an administrator, who in the demo is `admin.shui`. The `responsible` person then issues its tokens.
+    requests:
+      hotline:
+        summary: A hotline that files residents' reports
+        body: {code: hotline, name: 12345 热线, unit: XW-CY, responsible: cy.ye, scopes: ["cases:start"], kinds: [xw-report]}
+
+  issueToken:
+    summary: Get a token for a service account
     description: |
-      Sends server-sent events about the cases that you may see. They only signal a change, so fetch the new state
-      yourself. The response does not end, so try it with `curl -N` and not on this page.
+      Only the account's responsible person can do this, and the token is shown only once. `make run` creates the
+      account `portal`, which reads the district's cases. `ops.bai` is responsible for it.
+    parameters: &account
+      code: {description: The code of a service account., example: portal}
+    requests:
+      month: {summary: "For 30 days, as ops.bai", body: {days: 30}}
 
-      ```
-      id: 19
-      event: change
-      data: {"id":19,"case":"XW-ZR-2026-014","seq":19,"types":["task.answered","stage.left"]}
-      ```
+  subscribe:
+    summary: Have events pushed to a webhook
+    description: |
+      The server posts each [event](#/Essentials/events) of the chosen `types` to `url`, as one JSON object. The
+      operator must have allowed the host in `GONGZHI_WEBHOOK_HOSTS`, and for an internal one also its network. The
+      `secret` is shown only once.
 
-      | Event | Meaning |
+      A push is signed as a [Standard Webhook](https://www.standardwebhooks.com), so its libraries can verify it:
+
+      | Header | Value |
       | --- | --- |
-      | `change` | A case has new events. |
-      | `counts` | It carries the task list's counters, as in `GET /tasks/counts`, without `duties`. |
-      | `incidents` | The list of stuck work has changed, if you may see it. |
-      | `clock` | The demo's clock has jumped. |
-      | `resync` | Reload everything: over 1000 changes were missed, or a backup was restored. |
+      | `webhook-id` | the event's `id` |
+      | `webhook-timestamp` | the time of this attempt, in Unix seconds; refuse one that is minutes old |
+      | `webhook-signature` | `v1,` and the signature in base64; for a day after a change of the secret two of them, separated by a space |
 
-      A keep-alive comment arrives every 15 seconds. Reconnect with `Last-Event-ID`. A user may have 10 streams. A
-      stream ends with its session, and does not extend it.
+      The signature is the HMAC-SHA256 of `{webhook-id}.{webhook-timestamp}.{body}`. Its key is the `secret` without
+      the prefix `whsec_`, decoded from base64.
+
+      Answer with 2xx within 15 seconds, or the push is tried ten times in about three days. Pushes may come twice
+      and in any order: drop repeats by `id`, and sort those of one case by `data.seq`.
+    parameters: *account
+    requests:
+      closed:
+        summary: Tell me when a case ends, as ops.bai
+        body: {url: "http://127.0.0.1:9000/hook", types: [case.closed]}

@@ -22,6 +22,7 @@ import (
 	"gongzhi/internal/clock"
 	"gongzhi/internal/domain/siteinfo"
 	"gongzhi/internal/record"
+	"gongzhi/procedure"
 	"gongzhi/server/auth"
 	"gongzhi/server/module"
 	"gongzhi/server/rest"
@@ -70,6 +71,11 @@ type Reader interface {
 	siteinfo.Settings
 	// Visible reports which of the cases are within the scope.
 	Visible(ctx context.Context, scope record.Scope, numbers []string) (map[string]bool, error)
+	// VisibleChanges returns the changes of some types between two positions, in the cases within the scope.
+	VisibleChanges(
+		ctx context.Context, scope record.Scope, types []procedure.EventType, number string,
+		after, upTo int64, limit int,
+	) ([]record.Change, error)
 	// Audience returns who may see one of the cases.
 	Audience(ctx context.Context, numbers []string) (*record.Audience, error)
 }

@@ -396,7 +396,7 @@ func (r *communityElection) arrangeStations() error {
 
 func (r *communityElection) holdCandidatesMeeting() error {
 	return r.answer(r.organiser, election.Meeting.Name, procedure.Submit,
-		"11月20日晚 7 时在社区党群服务中心召开，居民提问 6 个，候选人都已回答。")
+		"晚 7 时在社区党群服务中心召开，居民提问 6 个，候选人都已回答。")
 }
 
 // countBallot has two users enter the count sheet separately, and the witness confirm the count. The first user enters

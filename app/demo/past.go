@@ -23,8 +23,8 @@ const (
 // lastWeek is the number of the last week of the past.
 const lastWeek = 20
 
-// week returns the Wednesday n weeks after 2026-04-15. Stories act only on these days, because each jump of the
-// clock wakes all cases.
+// week returns the Wednesday n weeks after 2026-04-15. Stories act on these days where they can, because each jump
+// of the clock wakes all cases.
 func week(n int) calendar.Date { return mustParseDate("2026-04-15").AddDays(7 * n) }
 
 // agenda holds the remaining steps of the stories that make up the demo's past.
@@ -65,8 +65,10 @@ func (a *agenda) play() error {
 	a.planAdmissions()
 	a.planRefusals()
 	a.planVotes()
+	a.planFinishedElection()
 	a.planDepartureAndRecall()
 	a.planOtherCases()
+	a.planFinishedPurchase()
 	a.planDisputedPurchase()
 	a.planGrants()
 	a.planSmallPurchases()
@@ -74,6 +76,7 @@ func (a *agenda) play() error {
 	a.planContract()
 	a.planNewCommunity()
 	a.planSecondPost()
+	a.planServiceAccount()
 	slices.SortStableFunc(a.entries, func(x, y entry) int { return x.day.Compare(y.day) })
 	b := newHomeCareBuyer(a.newStory()) // this story advances the clock itself
 	b.meanwhile = a.runUntil
@@ -102,8 +105,12 @@ func (a *agenda) runUntil(to time.Time) error {
 // planInWeek schedules steps for week n. Steps after lastWeek are dropped, and left to the visitor.
 func (a *agenda) planInWeek(n int, acts ...func() error) {
 	if n <= lastWeek {
-		a.entries = append(a.entries, entry{week(n), func() error { return runSteps(acts...) }})
+		a.planOn(week(n), acts...)
 	}
+}
+
+func (a *agenda) planOn(day calendar.Date, acts ...func() error) {
+	a.entries = append(a.entries, entry{day, func() error { return runSteps(acts...) }})
 }
 
 // newStory returns a copy of the player, so that a story has a current case of its own.

@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/sampleform"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
+	"gongzhi/procedure/consent"
 	"gongzhi/procedure/convention"
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/byelection"
@@ -312,7 +313,7 @@ func (a *agenda) planRefusals() {
 	}
 }
 
-// planVotes plans three polls: one that has passed, one that is open, and one whose roll is on display.
+// planVotes plans three polls: one whose works are finished, one that is open, and one whose roll is on display.
 func (a *agenda) planVotes() {
 	for _, m := range []struct {
 		week                int
@@ -321,7 +322,7 @@ func (a *agenda) planVotes() {
 		{
 			week:   0,
 			title:  "雨污分流管网改造",
-			effect: "开挖主干道更换管网，工期 90 日。",
+			effect: "开挖主干道更换管网，工期 30 日。",
 			cost:   "预算 45 万元，从住宅专项维修资金列支。",
 		},
 		{
@@ -342,7 +343,10 @@ func (a *agenda) planVotes() {
 		a.planInWeek(m.week+3, v.freezeRoll, v.submitScheme)
 		a.planInWeek(m.week+6, v.castBallots)
 		a.planInWeek(m.week+11, v.submitAndConfirmCount)
-		a.planInWeek(m.week+13, v.settleAndVerify)
+		a.planInWeek(m.week+13, v.settleAndVerify,
+			v.attachStep(v.organiser, consent.Permit.Name, procedure.Submit, nil))
+		a.planInWeek(m.week+18, v.answerStep(consent.Works.Name, procedure.Submit, "", v.organiser),
+			v.attachStep(v.organiser, consent.Accounts.Name, procedure.Submit, nil))
 	}
 
 	v := sampleVotes(a.newStory())[2] // the vote of 槐荫社区's households

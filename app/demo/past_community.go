@@ -15,6 +15,18 @@ func (a *agenda) planSecondPost() {
 		map[string]any{"user": "sq0101.tao", "unit": "0101", "role": procedure.GridWorker, "from": week(lastWeek)}))
 }
 
+// planServiceAccount schedules the creation of a service account that reads the district's cases. A visitor
+// issues its token as its responsible person.
+func (a *agenda) planServiceAccount() {
+	a.planInWeek(lastWeek, a.sendStep("admin.shui", http.MethodPost, "/service-accounts", map[string]any{
+		"code":        "portal",
+		"name":        "示例-政务门户",
+		"unit":        District,
+		"responsible": "ops.bai",
+		"scopes":      []string{"cases:read"},
+	}))
+}
+
 // planNewCommunity plans a second 槐荫社区 in another street, whose head is a namesake of the first one's. The head
 // holds two posts (一肩挑) and gets a task in each, from two new cases; the other posts stay vacant.
 func (a *agenda) planNewCommunity() {

@@ -150,10 +150,7 @@ func (b *buyer) playReviews() error {
 		return err
 	}
 
-	b.form.Survey = mustParseDate("2026-08-10")
-	b.form.Asked = []string{"示例-安康养老", "示例-暖阳服务", "示例-邻里家政"}
-	b.form.Heard = "居民希望增加助浴，已采纳。"
-	b.form.ScoringRules = homeCareScoring()
+	b.fillNeed(mustParseDate("2026-08-10"))
 	b.form.Rhythm = "half_yearly"
 	if err := b.answerWithForm(purchase.Need.Name, procedure.Submit); err != nil {
 		return err
@@ -181,7 +178,7 @@ func (b *buyer) inviteAndOpenOffers() error {
 		return err
 	}
 
-	b.form.Open, b.form.Place = mustParseDate("2026-10-12"), "街道办事处 301 室"
+	b.fillInvitation(mustParseDate("2026-10-12"))
 	if err := b.answerWithForm(purchase.Invitation.Name, procedure.Publish); err != nil {
 		return err
 	}
@@ -198,9 +195,7 @@ func (b *buyer) inviteAndOpenOffers() error {
 		return err
 	}
 
-	for _, name := range b.form.Asked {
-		b.form.Bidders = append(b.form.Bidders, purchase.Bidder{Name: name, Passed: true})
-	}
+	b.fillBidders()
 	return b.answerWithForm(purchase.Opening.Name, procedure.Submit)
 }
 
@@ -210,41 +205,7 @@ func (b *buyer) evaluateAndAward() error {
 		return err
 	}
 
-	b.form.Judges = []rules.Assessor{
-		{Name: "示例-岑评", Expert: true},
-		{Name: "示例-卞评", Expert: true},
-		{Name: "示例-邵街"},
-	}
-
-	b.form.Offers = []purchase.Offer{
-		{Name: b.form.Asked[0], Price: 900_000_00},
-		{
-			Name:     b.form.Asked[1],
-			Code:     otherProvider.Code,
-			Price:    864_000_00,
-			Small:    true,
-			Declared: "从业人员 86 人，小型企业",
-		},
-		{
-			Name:     b.form.Asked[2],
-			Code:     "91510100MA0000032T",
-			Price:    912_000_00,
-			Small:    true,
-			Declared: "从业人员 9 人，微型企业",
-		},
-	}
-
-	for _, judge := range b.form.Judges {
-		for i, marks := range [][2]string{{"46.2 30", "76.2"}, {"43.5 30", "73.5"}, {"44.6 30", "74.6"}} {
-			b.form.Sheets = append(b.form.Sheets, purchasing.Sheet{
-				Expert: judge.Name,
-				Bidder: b.form.Asked[i],
-				Marks:  marks[0],
-				Total:  marks[1],
-			})
-		}
-	}
-
+	b.fillEvaluation()
 	if err := b.answerWithForm(purchase.Evaluation.Name, procedure.Submit); err != nil {
 		return err
 	}
@@ -258,7 +219,7 @@ func (b *buyer) evaluateAndAward() error {
 		return err
 	}
 
-	b.form.Awardee = purchase.Awardee{Address: "春晖路 8 号", Phone: "010-5550166"}
+	b.fillAwardee()
 	if err := b.answerWithForm(purchase.Notice.Name, procedure.Publish); err != nil {
 		return err
 	}

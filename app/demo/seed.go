@@ -76,17 +76,6 @@ type Person struct {
 	Posts       []Seat
 }
 
-// SuggestedAccounts returns the logins with which a visitor begins, and what to try as each.
-func SuggestedAccounts() map[string]string {
-	return map[string]string{
-		"tjj.sun":     "请社区协助一件工作：发起准入申请",
-		"jd01.jin":    "指导社区换届，为社区购买服务",
-		"sq0101.tao":  "答复街道和部门，拒绝清单外的要求",
-		"ywh0103.wan": "组织一次业主表决",
-		"ops.bai":     "查看受阻办件，催办、改派",
-	}
-}
-
 // Seat is a role in a unit.
 type Seat struct {
 	Unit string

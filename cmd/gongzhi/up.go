@@ -27,6 +27,9 @@ import (
 	"gongzhi/web"
 )
 
+// demoLog is the file in the data folder to which a demo logs, unless --log names another.
+const demoLog = "gongzhi.log"
+
 // up holds the flags and the state of the command up, which runs the whole system on one data folder.
 type up struct {
 	// The flags of every installation.
@@ -61,8 +64,8 @@ func upCommand() *cobra.Command {
 	flags.StringVar(&u.data, "data", "./data", "数据目录")
 	flags.StringVar(&u.listen, "listen", "127.0.0.1:8080", "监听地址")
 	flags.StringVar(&u.metrics, "metrics", "", "指标和健康检查的监听地址，如 127.0.0.1:9464；留空则不启用")
-	flags.StringVar(&u.log, "log", "", "日志文件（追加写入）；留空则输出到标准错误")
-	flags.BoolVar(&u.accounts, "accounts", false, "列出全部演示账号，默认仅列出五个推荐账号（仅 --demo）")
+	flags.StringVar(&u.log, "log", "", "日志文件（追加写入）；留空则输出到标准错误，使用 --demo 时写入数据目录的 "+demoLog)
+	flags.BoolVar(&u.accounts, "accounts", false, "列出全部演示账号（仅 --demo）")
 	flags.BoolVar(&u.demo, "demo", false, "演示：载入虚构的星梧区，使用虚拟时间")
 	flags.BoolVar(&u.empty, "empty", false, "培训：不载入星梧区，使用自建的单位和人员演练，时间可快进（仅 --demo）")
 	flags.BoolVar(&u.past, "past", false, "首次启动时生成前五个月的办件（仅 --demo）")
@@ -93,6 +96,9 @@ func (u *up) run(command *cobra.Command) error {
 		u.now = started.Format(time.RFC3339)
 	}
 
+	if u.demo {
+		u.log = cmp.Or(u.log, filepath.Join(u.data, demoLog))
+	}
 	logTo := command.ErrOrStderr()
 	if u.log != "" {
 		file, err := openLogForAppend(u.log)
@@ -224,10 +230,12 @@ func (u *up) announce(ctx context.Context, to io.Writer, a *app.App, took time.D
 	if a.Metrics != "" {
 		fmt.Fprintf(out, "指标：http://%s/metrics\n", a.Metrics)
 	}
+	if u.demo {
+		fmt.Fprintf(out, "日志：%s\n", u.log)
+	}
 	switch u.use {
 	case demo.Fictional:
-		u.printDemoAccounts(out)
-		printEnglishDirections(out, "http://"+a.Addr+a.Base)
+		u.announceDemo(out, "http://"+a.Addr+a.Base)
 	case demo.Training:
 		u.announceTraining(ctx, out, a.Store)
 	}

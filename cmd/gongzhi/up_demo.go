@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io"
 	"net"
-	"strings"
 	"time"
 
 	"gongzhi/app"
@@ -58,7 +57,6 @@ func (u *up) prepareDemo(ctx context.Context, databaseURL string) (_ *app.Demo, 
 		Now:      at,
 		Speed:    u.speed,
 		Password: demo.Password,
-		Tries:    demo.SuggestedAccounts(),
 		Busy:     u.playing.Load,
 		Seed:     seed,
 	}, nil
@@ -86,24 +84,19 @@ func (u *up) playPast(ctx context.Context, out io.Writer, addr, base string, ann
 	announce()
 }
 
-func (u *up) printDemoAccounts(out io.Writer) {
+// announceDemo tells a visitor, who may read no Chinese, where to go. With --accounts it lists the accounts.
+func (u *up) announceDemo(out io.Writer, address string) {
 	if u.empty {
 		fmt.Fprintln(out, "这个目录里已经是演示的星梧区，--empty 不起作用；培训请换一个目录。")
 	}
-	fmt.Fprintf(out, "演示：虚构的星梧区，所有账号的密码都是 %s\n", demo.Password)
-	for _, p := range demo.People() {
-		if try := demo.SuggestedAccounts()[p.Login]; try != "" || u.accounts {
-			fmt.Fprintln(out,
-				strings.TrimRight(fmt.Sprintf("  %-14s %s %s  %s", p.Login, p.Name, p.Posts[0].Role.Title(), try), " "))
+	fmt.Fprintf(out, "演示：虚构的星梧区，打开网址即可免密进入。调用接口时，所有账号的密码都是 %s\n", demo.Password)
+	if u.accounts {
+		for _, p := range demo.People() {
+			fmt.Fprintf(out, "  %-14s %s %s\n", p.Login, p.Name, p.Posts[0].Role.Title())
 		}
 	}
-}
 
-// printEnglishDirections tells a visitor who reads no Chinese where to go and how to sign in.
-func printEnglishDirections(out io.Writer, address string) {
 	fmt.Fprintf(out, "The demo is ready. Open %[1]s for the console, or %[1]s/api/docs for the API.\n", address)
-	fmt.Fprintf(out, "To sign in, click a name on the login page, or use a login above with the password %s\n",
-		demo.Password)
 }
 
 // announceTraining prints a training district's notice and current time.

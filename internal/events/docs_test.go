@@ -31,8 +31,8 @@ func readDoc(t *testing.T, page string) string {
 
 func TestTheDocsListExactlyTheTypesOfTheFeed(t *testing.T) {
 	t.Parallel()
-	for _, page := range []string{"api.md", "handbook/systems.md"} {
-		_, table, found := strings.Cut(readDoc(t, page), "\n| `type` |")
+	for _, page := range []string{"api.md", "handbook/systems.md", "../server/http_reference.yaml"} {
+		_, table, found := strings.Cut(readDoc(t, page), "| `type` |")
 		require.True(t, found, page)
 		table, _, _ = strings.Cut(table, "\n\n")
 		var listed []string

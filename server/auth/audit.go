@@ -8,11 +8,16 @@ import (
 	"gongzhi/server/rest"
 )
 
-func (s *Service) auditSignIn(ctx context.Context, who *access.Principal) error {
+func (s *Service) auditSignIn(ctx context.Context, who *access.Principal, isDemoEntry bool) error {
+	what := "登录"
+	if isDemoEntry {
+		what = "演示免密登录"
+	}
+
 	ctx = record.WithAuditActor(ctx, s.Access.AuditActor(s.Proxies.Client(rest.RequestOf(ctx)), who))
 	return s.Audit.WriteAudit(ctx, record.AuditEntry{
 		Kind:  record.AuditSignIn,
-		What:  "登录",
+		What:  what,
 		Thing: who.User.ID,
 		Name:  who.User.Name,
 	})

@@ -51,10 +51,8 @@ type Deps struct {
 
 	// Demo says that time is virtual.
 	Demo bool
-	// DemoPassword is printed on the login page of a demonstration. A training district has none.
+	// DemoPassword is the published password of the fictional district. A training district has none.
 	DemoPassword string
-	// DemoTries maps the logins that the demo login page offers first to what to try as each of them.
-	DemoTries map[string]string
 	// DemoBusy reports whether the demo's past cases are still being generated. It is nil if there are none.
 	DemoBusy func() bool
 }

@@ -10,6 +10,11 @@ type LoginInput struct {
 	Notice   int    `json:"notice,omitempty" minimum:"0" doc:"the version of the notice about personal data that stood beside the password"`
 }
 
+// DemoEntry names the person of the fictional district as whom a visitor enters.
+type DemoEntry struct {
+	Login string `json:"login" minLength:"1" maxLength:"64" doc:"a login from GET /demo/accounts"`
+}
+
 // FactorCode is a code of a second factor.
 type FactorCode struct {
 	Code string `json:"code" minLength:"6" maxLength:"32"`

@@ -186,7 +186,7 @@ func (s *Service) signIn(
 		return nil, procedure.Errorf(procedure.Forbidden, "login.no_post",
 			"您的账号暂无岗位，无法办理事项。请联系系统管理员。")
 	}
-	if err := s.auditSignIn(ctx, who); err != nil {
+	if err := s.auditSignIn(ctx, who, slices.Contains(kept, keyDemoEntry)); err != nil {
 		return nil, err
 	}
 

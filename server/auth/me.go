@@ -6,7 +6,6 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/domain/personal"
-	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
@@ -47,6 +46,8 @@ func (s *Service) describeSession(ctx context.Context, who *access.Principal) (*
 			Buy:      buys,
 			Audit:    who.Has(access.Audits.Roles...),
 		},
+
+		Fictional: s.IsFictional(),
 	}
 
 	for _, r := range who.Represents {
@@ -165,61 +166,6 @@ func (s *Service) switchPost(ctx context.Context, in *rest.Body[PostInput]) (*re
 	}
 	sessionManager(ctx).Put(ctx, keyPost, who.Active.ID)
 	return s.describeSession(ctx, who)
-}
-
-// hasPublicPassword reports whether this is a demo that shows its password on the login page. A training
-// district does not.
-func (s *Service) hasPublicPassword() bool { return s.Demo && s.DemoPassword != "" }
-
-// listDemoAccounts lists the demonstration's accounts with their password. Elsewhere it returns not found.
-func (s *Service) listDemoAccounts(ctx context.Context, _ *rest.None) (*rest.Reply[[]DemoAccount], error) {
-	if !s.hasPublicPassword() {
-		return nil, procedure.ErrNotFound
-	}
-
-	users, err := s.Reader.Users(ctx, record.UserFilter{InUse: true})
-	if err != nil {
-		return nil, err
-	}
-
-	accounts := []DemoAccount{}
-	for _, u := range users {
-		if len(u.Posts) == 0 {
-			continue
-		}
-
-		post := u.Posts[0]
-		a := DemoAccount{
-			Login:    u.ID,
-			Name:     u.Name,
-			Unit:     post.Unit,
-			UnitName: post.UnitName,
-			Role:     post.Role,
-			RoleName: post.Title(),
-			Password: s.DemoPassword,
-			Try:      s.DemoTries[u.ID],
-		}
-
-		a.Busy = s.DemoBusy != nil && s.DemoBusy()
-		if a.Try != "" {
-			if a.Waiting, err = s.countOpenTasks(ctx, u.ID, post); err != nil {
-				return nil, err
-			}
-		}
-
-		accounts = append(accounts, a)
-	}
-
-	return rest.Answer(accounts), nil
-}
-
-func (s *Service) countOpenTasks(ctx context.Context, user string, post record.Post) (int, error) {
-	who, err := s.Access.Principal(ctx, user, access.PostID(post.ID))
-	if who == nil {
-		return 0, err
-	}
-	counts, err := s.Cases.Counts(ctx, who)
-	return counts.Todo, err
 }
 
 // signInNotice returns the privacy notice that officials see before they sign in.

@@ -6,6 +6,8 @@ import (
 	"gongzhi/server/rest"
 )
 
+var demoPublic = policy.Policy{Who: policy.Public, Object: policy.DemoOnly}
+
 func (s *Service) routes() []rest.Route {
 	return []rest.Route{
 		rest.Post("/session", "login", access.Public, "登录", rest.Bind(s.login)).WithoutKey(),
@@ -30,10 +32,8 @@ func (s *Service) routes() []rest.Route {
 		rest.Get("/session/rules", "signInRules", access.Administers, "登录规则", rest.Bind(s.getSignInRules)),
 		rest.Put("/session/rules", "saveSignInRules", access.Administers, "修改登录规则", rest.Once(s.saveSignInRules)).
 			Replacing(),
-		rest.Get("/demo/accounts", "demoAccounts", policy.Policy{
-			Who:    policy.Public,
-			Object: policy.DemoOnly,
-		}, "演示账号", rest.Bind(s.listDemoAccounts)),
+		rest.Get("/demo/accounts", "demoAccounts", demoPublic, "演示账号", rest.Bind(s.listDemoAccounts)),
+		rest.Post("/demo/session", "enterDemo", demoPublic, "免密进入演示", rest.Bind(s.enterDemo)).WithoutKey(),
 
 		rest.Get("/me/sessions", "sessions", access.Owns, "我登录的设备", rest.Bind(s.listSessions)),
 		rest.Delete("/me/sessions", "endOtherSessions", access.Owns, "退出我登录的其他设备",

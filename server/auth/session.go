@@ -39,6 +39,8 @@ const (
 	keyAgent  = "agent"  // the User-Agent header
 	keyProved = "proved" // time of the last re-authentication
 	keyFirst  = "first"  // the pending setup step
+
+	keyDemoEntry = "demo" // set if the session was started without a password, in the fictional district
 )
 
 type (
@@ -144,7 +146,7 @@ func (w cookieFilter) Unwrap() http.ResponseWriter { return w.ResponseWriter }
 // intercepted. It returns nil otherwise, and always in a public demo or if PlainHTTP is set.
 func (s *Service) MayHaveSession(r *http.Request) error {
 	from, known := rest.Peer(r)
-	if s.Proxies.OverTLS(r) || s.hasPublicPassword() || s.PlainHTTP || (known && from.IsLoopback()) {
+	if s.Proxies.OverTLS(r) || s.IsFictional() || s.PlainHTTP || (known && from.IsLoopback()) {
 		return nil
 	}
 	return procedure.Errorf(procedure.Forbidden, "auth.insecure",

@@ -17,8 +17,8 @@ const ProofLifetime = 10 * time.Minute
 
 // RequireProof returns a refusal that asks for re-authentication, unless the user authenticated within ProofLifetime.
 // A sign-in at which nobody has asked the user, as in a workplace app, counts only with a second factor. The sign-in
-// rules may let users without one pass. The console then calls reauthenticate and repeats its irreversible request
-// with the same idempotency key.
+// rules may let users without one pass, and so does the fictional district a visitor who has entered without a
+// password. After a refusal the console calls reauthenticate, and repeats its request with the same idempotency key.
 func (s *Service) RequireProof(ctx context.Context) error {
 	m := sessionManager(ctx)
 	recent := func(key string) bool { return s.Clock.Engine().Sub(time.Unix(m.GetInt64(ctx, key), 0)) < ProofLifetime }
@@ -37,7 +37,7 @@ func (s *Service) RequireProof(ctx context.Context) error {
 	if f.On() {
 		return rest.NewProblem(http.StatusForbidden, "proof.code", "为验证您的身份，请输入动态口令。")
 	}
-	if r, err := s.SignInRules(ctx); err != nil || !*r.Again {
+	if r, err := s.SignInRules(ctx); err != nil || !*r.Again || s.isDemoEntry(ctx) {
 		return err
 	}
 	if isSSOSession(ctx) { // the user may have no password

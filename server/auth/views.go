@@ -35,6 +35,7 @@ type Me struct {
 	Now        time.Time     `json:"now" doc:"the present case time, which in a demo differs from real time"`
 	Counts     record.Counts `json:"counts" doc:"the counters of the workbench (工作台)"`
 
+	Fictional   bool `json:"fictional,omitempty" doc:"whether this is the demo's fictional district, and not a training or a real one"`
 	NeedsPhrase bool `json:"needs_phrase,omitempty" doc:"whether the user is asked to set the recovery phrase of the backups; no route refuses for that"`
 }
 
@@ -95,8 +96,6 @@ type DemoAccount struct {
 	Role     procedure.Role `json:"role" doc:"the role's code, as in a task's holder"`
 	RoleName string         `json:"role_name" doc:"the Chinese title of the person's post"`
 	Password string         `json:"password,omitempty" doc:"the password to send to POST /session"`
-	Try      string         `json:"try,omitempty" doc:"a suggestion of what a visitor can try first as this person"`
-	Waiting  int            `json:"waiting,omitempty" doc:"the number of open tasks, for a person whom visitors are invited to try"`
 	Busy     bool           `json:"busy,omitempty" doc:"whether the past of the demonstration is still being played in this person's name"`
 }
 

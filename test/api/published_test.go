@@ -18,7 +18,7 @@ import (
 
 var (
 	// staffRoutes need no session, but serve only staff and connected systems.
-	staffRoutes = regexp.MustCompile(`^/(session|sso|workplace|founding|demo/accounts|openapi\.json)(/|$)`)
+	staffRoutes = regexp.MustCompile(`^/(session|sso|workplace|founding|demo/(accounts|session)|openapi\.json)(/|$)`)
 	// staffPages are the server's pages that the identity provider and 企业微信 call.
 	staffPages = []string{"sso", "workplace"}
 	// staffEntries are the console's entry pages for staff. Any other is served at its name.

@@ -109,10 +109,17 @@ func TestTheReferenceNamesOnlyWhatExists(t *testing.T) {
 	t.Parallel()
 	var reference struct {
 		Tags       []struct{ Paths []string }
-		Operations map[string]struct{ Parameters map[string]any }
+		Essentials []struct{ ID string }
+		Operations map[string]struct {
+			Summary    string
+			Parameters map[string]any
+		}
 	}
 	require.NoError(t, yaml.Unmarshal(filetest.Read(t, "../../server/http_reference.yaml"), &reference))
 	require.NotEmpty(t, reference.Operations)
+	for _, essential := range reference.Essentials {
+		assert.NotEmpty(t, reference.Operations[essential.ID].Summary, "%s has no English summary", essential.ID)
+	}
 
 	operations := publishedOperations(t)
 	for id, text := range reference.Operations {

@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/app/demo"
+	"gongzhi/test/filetest"
 	"gongzhi/test/system/systemtest"
 )
 
@@ -131,6 +132,7 @@ func TestWithoutDemoNothingOfItWorks(t *testing.T) {
 	p = systemtest.Up(t, nil, dir)
 	boss, err := systemtest.SignIn(p.URL, "boss", secret)
 	require.NoError(t, err)
+	requireNoDemoEntry(t, p.URL, "boss")
 	r := boss.Do(t, request{Method: "POST", Path: "/clock/jump", Body: map[string]string{"to": "next"}})
 	require.Equal(t, http.StatusNotFound, r.Status, "virtual time does not exist here: %s", r)
 	var clock struct {
@@ -140,6 +142,25 @@ func TestWithoutDemoNothingOfItWorks(t *testing.T) {
 	boss.Get(t, "/clock", &clock)
 	require.False(t, clock.Virtual)
 	require.WithinDuration(t, time.Now(), clock.Now, time.Minute)
+}
+
+// requireNoDemoEntry requires that nobody gets a session of an existing account without its password.
+func requireNoDemoEntry(t *testing.T, url, login string) {
+	t.Helper()
+	stranger := systemtest.Stranger(url)
+	entry := stranger.Do(t, request{Method: "POST", Path: "/demo/session", Body: fields{"login": login}})
+	require.Equal(t, http.StatusNotFound, entry.Status, "%s", entry)
+	require.Equal(t, http.StatusUnauthorized, stranger.Do(t, request{Method: "GET", Path: "/session"}).Status)
+}
+
+func TestADemoLogsIntoItsFolder(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	p := systemtest.Launch(t, nil, "gongzhi", "up", "--demo", "--data", dir, "--listen", "127.0.0.1:0")
+	p.Ready(t, "共治已启动").StopCleanly(t)
+
+	require.Contains(t, string(filetest.Read(t, filepath.Join(dir, "gongzhi.log"))), "level=INFO")
+	require.NotContains(t, p.Out.String(), "level=INFO")
 }
 
 // TestDemoFolderIsRefusedWithoutDemo: cases that lived in virtual time never become real ones.

@@ -20,7 +20,7 @@ import (
 
 func TestATrainingDistrictHasItsOwnStaffAndVirtualTime(t *testing.T) {
 	t.Parallel()
-	const password = "Nine-Rivers-2026"
+	const password = demo.Password // not even the published password opens an entry without it
 	dir := t.TempDir()
 	p := systemtest.Up(t, nil, dir, "--demo", "--empty", "--now", "2026-03-02")
 	systemtest.Eventually(t, "it says how to make the first account", systemtest.StartLimit, func() bool {
@@ -49,6 +49,7 @@ func TestATrainingDistrictHasItsOwnStaffAndVirtualTime(t *testing.T) {
 	require.Len(t, units, 1)
 	accounts := systemtest.Stranger(p.URL).Do(t, request{Method: "GET", Path: "/demo/accounts"})
 	require.Equal(t, http.StatusNotFound, accounts.Status, "real people are not listed to strangers")
+	requireNoDemoEntry(t, p.URL, "boss")
 	export := boss.Do(t, request{Method: "GET", Path: "/cases.xlsx"})
 	require.Contains(t, export.Header.Get("Content-Disposition"), url.QueryEscape("（演练）"))
 	out, _ = systemtest.Run(t, "", "demo", "jump", "--url", p.URL)

@@ -1,7 +1,7 @@
 // Every action of a case, from its page, by the people who may take it; each says afterwards what happened.
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { choose, enter, find, go, serving, shot, told } from "./browser.mjs";
+import { accountField, choose, enter, find, go, serving, shot, told } from "./browser.mjs";
 import { awaited, moreButton, pressMore, recorded } from "./case.mjs";
 import { Play } from "./play.mjs";
 import { demoPassword } from "./sessions.mjs";
@@ -288,8 +288,7 @@ describe("the actions of a case", () => {
   test("is done by keyboard alone, from the login page to the decision", async (page) => {
     const number = await play.file();
     await page.goto("/login");
-    await page.getByLabel("账号", { exact: true }).waitFor();
-    await focusBy(page, page.getByLabel("账号", { exact: true }));
+    await focusBy(page, await accountField(page));
     await page.keyboard.type("office.qian");
     await page.keyboard.press("Tab");
     await page.keyboard.type(demoPassword);

@@ -86,7 +86,17 @@ export async function target({ flags = [], env = {}, port = 0, empty = false } =
   const data = mkdtempSync(`${tmpdir()}/gongzhi-e2e-`);
   const child = spawn(
     program,
-    ["up", ...(empty ? [] : ["--demo"]), "--data", data, "--listen", `127.0.0.1:${port}`, ...flags],
+    [
+      "up",
+      ...(empty ? [] : ["--demo"]),
+      "--data",
+      data,
+      "--listen",
+      `127.0.0.1:${port}`,
+      "--log",
+      "/dev/stderr",
+      ...flags,
+    ],
     {
       env: { GOGC: "400", ...process.env, ...env },
       stdio: ["ignore", "pipe", openSync(`${artifacts}gongzhi-${spec}.log`, "w")],
@@ -248,6 +258,18 @@ async function leave(page) {
     await page.goto("about:blank"); // an address that is opened again keeps what the page has noted in the history
   }
   await page.context().clearCookies();
+}
+
+/** Returns the field for the account of a login page. The demo's first page has a link to it. */
+export async function accountField(within) {
+  const field = within.getByLabel("账号", { exact: true });
+  const link = within.getByRole("link", { name: "密码登录 Password" });
+  await field.or(link).waitFor();
+  if (await link.isVisible()) {
+    await link.click();
+  }
+  await field.waitFor();
+  return field;
 }
 
 /** Enters as one of the demonstration's people; that the login page works is shown elsewhere. */

@@ -85,7 +85,7 @@ it(`shows the largest cases within ${tallest} pixels on every tab, with the sent
 
 it("shows a buyer the budget, the suppliers' last day and his task in a child case, and opens old addresses", () =>
   at.visit("wide", async (page) => {
-    const { number } = cases.find((c) => c.kind === "purchase");
+    const { number } = cases.find((c) => c.title === "槐荫社区老年助餐服务");
     await enter(page, "jd01.jin", `/cases/${number}`);
     const summary = page.getByRole("region", { name: "概要" });
     assert.match(await summary.innerText(), /预算\s+96 万元.*当前等待 供应商 提交响应文件，9月16日（周三）09:30 截止/s);

@@ -1,8 +1,7 @@
-// The virtual clock of a demonstration or a training district.
+// The virtual clock, and a visitor of the demo who types no password.
 import assert from "node:assert/strict";
 import { it } from "node:test";
-import { enter, serving, told } from "./browser.mjs";
-import { Play, sample } from "./play.mjs";
+import { enter, serving } from "./browser.mjs";
 
 const at = serving();
 
@@ -19,7 +18,7 @@ for (const [size, day, shown] of [
       await page.getByTitle("选择快进日期").click();
       await page.getByRole("textbox", { name: "快进目标日期" }).fill(day);
       await page.getByRole("button", { name: "快进 3 天" }).click();
-      await told(page, "时间已快进到");
+      await page.getByRole("heading", { name: /^已快进 3 天/ }).waitFor();
       await page.locator(".demo-time", { hasText: shown }).waitFor();
     }));
 }
@@ -35,15 +34,35 @@ it("stops on the way to a mistyped year", () =>
     assert.match(await page.locator(".demo-time").innerText(), /演练 (9|10)月/);
   }));
 
-it("goes to the morning after the next deadline", () =>
+it("lets a visitor finish an admission, and see a reminder go out", () =>
   visit("wide", async (page) => {
-    const play = new Play(at.url);
-    await play.ask("tjj.sun", "POST", "/cases", {
-      kind: "admission",
-      form: { ...sample, start: "2027-01-11", end: "2027-01-29" },
-    });
-    await enter(page, "office.qian");
-    await page.reload(); // the page knows the new deadline at once
+    const enterBy = async (words) => {
+      await page.context().clearCookies();
+      await page.goto("/");
+      await page.getByRole("button", { name: words }).click();
+    };
+    await enterBy("Start an approval");
+    await page.locator(".demo-note", { hasText: "The form is filled in" }).waitFor();
+    await page.locator("main form [type=submit]").click();
+    await page.waitForURL("**/cases/*");
+    const path = new URL(page.url()).pathname;
+
+    await enterBy("watch the reminders");
     await page.getByRole("button", { name: /^快进到下一个期限/ }).click();
-    await told(page, "09:05");
+    await page.locator(".demo-note", { hasText: "1 newly late" }).getByRole("link", { name: "社区图书角选址" }).click();
+    await page.locator(".demo-time", { hasText: "09:0" }).waitFor();
+
+    const strip = page.locator(".demo-strip[aria-busy=false]");
+    const skip = strip.getByRole("button", { name: /^快进到/ });
+    const read = () => page.request.get(`/api/v1${path}`).then((answer) => answer.json());
+    while ((await read()).tasks.some((task) => task.state === "open")) {
+      await strip.getByRole("button", { name: /身份继续$/ }).click();
+      await page.locator(".answer").first().click();
+      await page.locator(".act [type=submit]").click();
+      await page.locator(".act").waitFor({ state: "detached" });
+    }
+    await skip.click();
+    await page.locator("main").getByText("到期自动退出").first().waitFor();
+    await page.locator(".demo-strip").waitFor({ state: "detached" });
+    assert.equal((await read()).case.state, "completed");
   }));

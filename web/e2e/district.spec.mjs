@@ -38,9 +38,9 @@ async function type(field, text) {
 
 describe("a district at work", () => {
   it("has cases of every procedure, some late and one stuck, and each that runs can be played ahead", async () => {
-    assert.equal(cases.length, 58);
+    assert.equal(cases.length, 60);
     const kindsOf = (all) => new Set(all.map((c) => c.kind));
-    // No election of the demonstration has a result or a term that ends, so nobody has ruled on one.
+    // Nobody has ruled on an election of the demonstration.
     const rulings = ["election-complaint", "election-void", "election-postponement"];
     assert.deepEqual(
       new Set([...kindsOf(cases), ...rulings]),
@@ -56,16 +56,13 @@ describe("a district at work", () => {
     }
   });
 
-  it("has namesakes and somebody with two posts, and no empty page for the suggested accounts", async () => {
+  it("has namesakes and somebody with two posts, and no empty page for the handbook's accounts", async () => {
     const accounts = await (await fetch(`${at.url}/api/v1/demo/accounts`)).json();
     const twins = accounts.filter((a) => a.name === "示例-陶槐" && a.unit_name.includes("槐荫社区"));
     assert.equal(twins.length, 2);
     assert.equal((await play.ask("sq0203.tao", "GET", "/session")).posts.length, 2);
-    const suggested = accounts.filter((a) => a.try);
-    assert.equal(suggested.length, 5);
-    assert.ok(suggested.some((a) => a.login === "sq0101.tao"));
     assert.equal((await play.ask("sq0101.tao", "GET", "/session")).posts.length, 2);
-    for (const { login } of suggested) {
+    for (const login of ["tjj.sun", "jd01.jin", "sq0101.tao", "ywh0103.wan", "ops.bai"]) {
       const { menu } = await play.ask(login, "GET", "/session");
       for (const page of ["cases", "polls", "elections", "contracts", "notices", "registers"].filter((p) =>
         menu.includes(p),
@@ -267,7 +264,7 @@ describe("a district at work", () => {
   visit("blacks out who has acted only in a linked case", async (page) => {
     await enter(page, "audit.dou");
     const saved = `${artifacts}linked.zip`;
-    const answer = await page.request.post("/api/v1/cases/XW-CG-2026-001/archive.zip", { data: { black_out: true } });
+    const answer = await page.request.post("/api/v1/cases/XW-CG-2026-002/archive.zip", { data: { black_out: true } });
     writeFileSync(saved, await answer.body());
     assert.throws(
       () => execFileSync(program, ["black-out", saved, saved, "邵街"], { stdio: "pipe" }),

@@ -1,7 +1,7 @@
 // The product below a base path behind the real nginx, and in a portal's frame. No request and no link may leave the base path.
 import assert from "node:assert/strict";
 import { it } from "node:test";
-import { contextWithThirdPartyCookies, overflow, serving, shot, sizes, told } from "./browser.mjs";
+import { accountField, contextWithThirdPartyCookies, overflow, serving, shot, sizes, told } from "./browser.mjs";
 import { base, freePorts, startNginx } from "./nginx.mjs";
 import { demoPassword } from "./sessions.mjs";
 import { organiser, Vote } from "./vote.mjs";
@@ -63,7 +63,7 @@ async function open(page, path, ready = "h1") {
 }
 
 async function signIn(within, login) {
-  await within.getByLabel("账号", { exact: true }).fill(login);
+  await (await accountField(within)).fill(login);
   await within.getByLabel("密码", { exact: true }).fill(demoPassword);
   await button(within, "登录").click();
   await within.locator(".who").waitFor();

@@ -16,14 +16,9 @@ const at = serving(async (url) => {
 /** Signs in by one click, found by unit and post as a visitor of the demonstration would. */
 async function signIn(page, words) {
   await page.goto("/login?next=/desk");
+  await page.getByRole("button", { name: /All accounts$/ }).click();
   await page.getByLabel("查找演示账号").fill(words);
-  const account = page.locator(".login-account").first();
-  await account.waitFor();
-  await account.click();
-  if (process.env.DEMO_PASSWORD && page.url().includes("/login")) {
-    await page.getByLabel("密码", { exact: true }).fill(process.env.DEMO_PASSWORD);
-    await page.getByRole("button", { name: "登录", exact: true }).click();
-  }
+  await page.locator(".demo-account").first().click();
   await page.waitForURL("**/desk");
   await page.getByRole("heading", { name: "工作台" }).waitFor();
 }

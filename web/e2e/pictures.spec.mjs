@@ -13,7 +13,7 @@ const at = serving(
 );
 
 const street = "jd01.jin";
-const purchase = "/cases/XW-CG-2026-001";
+const purchase = "/cases/XW-CG-2026-002";
 const admission = "/cases/XW-ZR-2026-025";
 const button = (page, name) => page.getByRole("button", { name }).first();
 
@@ -69,8 +69,8 @@ picture("correct", "tjj.sun", admission, "更正影响", async (page) => {
 picture("lists", "sq0101.tao", "/lists", "涉及负面清单", (page) => page.getByLabel("工作描述").fill("拆违"));
 picture("admission", "office.qian", admission, "等待");
 picture("vote", "ywh0103.wan", "/polls/XW-BJ-2026-002", "专有部分面积");
-picture("election", street, "/elections/XW-XJ-2026-001", "选民名单");
-picture("purchase", street, "/cases/XW-CG-2026-002", "等待");
+picture("election", street, "/elections/XW-XJ-2026-002", "选民名单");
+picture("purchase", street, "/cases/XW-CG-2026-003", "等待");
 picture("setup", "admin.shui", "/admin/setup?step=procedures", "开通事项并补齐岗位");
 picture("define", "admin.shui", copyTemplate, "检查通过", (page) =>
   page.getByRole("tab", { name: "办理步骤" }).click(),

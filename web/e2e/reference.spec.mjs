@@ -9,7 +9,7 @@ const at = serving();
 
 /** Follows the introduction's link to an operation, sends its first example, and returns the response. */
 async function execute(page, tag, id, path) {
-  await page.locator(`.info a[href="#/${tag}/${id}"]`).click();
+  await page.locator(`.info a[href="#/${tag}/${id}"]`).first().click();
   const operation = page.locator(`#operations-${tag}-${id}`);
   await operation.locator("textarea").filter({ hasText: "{" }).waitFor();
 
@@ -26,11 +26,11 @@ it("signs in and files a case from the reference, which contacts no other host",
       const origins = new Set();
       page.on("request", (request) => origins.add(new URL(request.url()).origin));
       await page.goto("/api/docs");
-      await page.locator(".opblock-tag").first().waitFor();
+      await page.locator("#operations-Essentials-events").waitFor();
       await shot(page, "reference");
 
-      assert.equal((await execute(page, "Session", "login", "/session")).status(), 200);
-      const filed = await execute(page, "Cases", "startCase", "/cases");
+      assert.equal((await execute(page, "Essentials", "login", "/session")).status(), 200);
+      const filed = await execute(page, "Essentials", "startCase", "/cases");
       assert.ok(filed.ok(), await filed.text());
       assert.match((await filed.json()).number, /^XW-ZR-/);
       assert.deepEqual([...origins], [at.url]);

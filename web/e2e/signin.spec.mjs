@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { violations } from "./access.mjs";
-import { enter, overflow, serving, shot, sizes, told } from "./browser.mjs";
+import { accountField, enter, overflow, serving, shot, sizes, told } from "./browser.mjs";
 import { codeOf, demoPassword } from "./sessions.mjs";
 
 const at = serving();
@@ -50,7 +50,7 @@ it("an administrator sets a second factor up, signs in with it and proves who he
 
     await page.context().clearCookies();
     await page.goto("/login?next=/admin/sign-in");
-    await page.getByLabel("账号", { exact: true }).fill("admin.shui");
+    await (await accountField(page)).fill("admin.shui");
     await page.getByLabel("密码", { exact: true }).fill(demoPassword);
     await page.getByRole("button", { name: "登录", exact: true }).click();
     await page.getByRole("textbox", { name: "动态口令" }).fill(codeOf(key, 1));
@@ -86,7 +86,7 @@ it("an administrator sets a second factor up, signs in with it and proves who he
     assert.equal(reset.status(), 200);
     await page.context().clearCookies();
     await page.goto("/login");
-    await page.getByLabel("账号", { exact: true }).fill("tjj.sun");
+    await (await accountField(page)).fill("tjj.sun");
     await page.getByLabel("密码", { exact: true }).fill(given);
     await page.getByRole("button", { name: "登录", exact: true }).click();
     await page.getByRole("heading", { name: "请先修改密码" }).waitFor();

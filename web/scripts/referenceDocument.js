@@ -1,10 +1,20 @@
 // Adapts the OpenAPI document to Swagger UI. Only the viewer's copy changes.
 export const keyHeader = "Idempotency-Key";
 
+/** The group on which the reference opens. Its operations are in their own groups too. */
+export const essentials = "Essentials";
+
+/** Returns the place of an operation among the essential ones. All others come after them. */
+export const placeOf = (operation) => operation["x-essential"] ?? Number.MAX_SAFE_INTEGER;
+
 /** Parses the document, and removes the values that the viewer would put into a request by itself. */
 export function prepareDocument(text) {
   const api = parseAsVersion30(text);
+  api.tags = [{ name: essentials, description: "From signing in to a case's end. 常用接口" }, ...(api.tags ?? [])];
   for (const operation of Object.values(api.paths).flatMap(Object.values)) {
+    if (operation["x-essential"]) {
+      operation.tags.push(essentials);
+    }
     for (const parameter of operation.parameters ?? []) {
       makeKeyOptional(parameter);
       emptyOptionalParameter(parameter);

@@ -31,6 +31,11 @@ it("chooses no value in any JSON body that lacks a written example", () => {
   expect(new Set(bodies.flatMap((body) => leaves(body.example)))).toEqual(new Set(["", null]));
 });
 
+it("opens on about twenty operations", () => {
+  expect(api.tags[0].name).toBe("Essentials");
+  expect(operations.filter((operation) => operation.tags.includes("Essentials"))).toHaveLength(21);
+});
+
 it("keeps the written examples", () => {
   const filing = (document) => document.paths["/api/v1/cases"].post.requestBody;
   expect(filing(api)).toEqual(filing(JSON.parse(text)));

@@ -1,5 +1,5 @@
 // Starts Swagger UI on reference.html. The server has added its base path to the page's link to the document.
-import { keyHeader, prepareDocument } from "./referenceDocument.js";
+import { essentials, keyHeader, placeOf, prepareDocument } from "./referenceDocument.js";
 
 const realServerWarning =
   "**This server is not a demo. A request that you try here takes real effect, in the name of whoever is signed in.** " +
@@ -65,6 +65,7 @@ async function start(main) {
     api.info.description = `${realServerWarning}\n\n${api.info.description}`;
   }
 
+  const placeIn = (row) => placeOf(api.paths[row.get("path")][row.get("method")]);
   const viewer = window.SwaggerUIBundle({
     domNode: main,
     spec: api,
@@ -73,11 +74,13 @@ async function start(main) {
     tryItOutEnabled: isDemo,
     deepLinking: true,
     docExpansion: "none",
+    operationsSorter: (a, b) => placeIn(a) - placeIn(b),
     defaultModelsExpandDepth: -1, // each operation shows its own schemas
     defaultModelExpandDepth: 2, // a schema shows the types and descriptions of its fields
     syntaxHighlight: false, // colouring the long examples slows the whole page down
     validatorUrl: null, // the badge would come from another host
   });
+  viewer.layoutActions.show(["operations-tag", essentials], true);
   main.addEventListener("click", (event) => followLink(event, viewer));
 }
 

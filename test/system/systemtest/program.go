@@ -142,7 +142,7 @@ func (p *Program) Ready(t *testing.T, word string) *Program {
 // Up starts `gongzhi up` on a folder and waits until it serves.
 func Up(t *testing.T, env []string, dir string, flags ...string) *Program {
 	t.Helper()
-	args := append([]string{"up", "--data", dir, "--listen", "127.0.0.1:0"}, flags...)
+	args := append([]string{"up", "--data", dir, "--listen", "127.0.0.1:0", "--log", "/dev/stderr"}, flags...)
 	return Launch(t, env, "gongzhi", args...).Ready(t, "共治已启动")
 }
 

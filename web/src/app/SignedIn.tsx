@@ -42,7 +42,7 @@ export function SignedIn() {
   }
   if (me.data) {
     return (
-      <MeContext.Provider key={person} value={me.data}>
+      <MeContext.Provider key={`${person} ${me.data.user.id}`} value={me.data}>
         <Outlet />
         <ReauthPrompt />
       </MeContext.Provider>

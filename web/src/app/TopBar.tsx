@@ -12,7 +12,7 @@ import { useIsNarrow } from "../components/useIsNarrow";
 import { Inbox } from "../features/inbox/Inbox";
 import { isTyping } from "../lib/keyboard";
 import { appointments } from "../lib/posts";
-import { DemoClock } from "./DemoClock";
+import { DemoClock } from "./demo/DemoClock";
 import { useMe } from "./session";
 import { useAccountItems } from "./useAccountItems";
 

@@ -1,6 +1,6 @@
 import { lazy, Suspense } from "react";
 import { createBrowserRouter, Navigate, type RouteObject } from "react-router";
-import { LoginPage } from "../features/login/LoginPage";
+import { Entrance } from "./demo/Entrance";
 import { base, enterBase } from "../lib/base";
 import { CrashPage, NotFoundPage, Starting } from "./Fallbacks";
 import { features } from "./features";
@@ -15,7 +15,7 @@ const routes: RouteObject[] = [
     errorElement: <CrashPage />,
     HydrateFallback: Starting,
     children: [
-      { path: "/login", Component: LoginPage },
+      { path: "/login", Component: Entrance },
       { path: "/start", lazy: () => import("../features/login/StartPage") },
       { path: "/login/sso", lazy: () => import("../features/login/SSOPage") },
       { path: "/login/workplace", lazy: () => import("../features/login/WorkplacePage") },

@@ -1,5 +1,6 @@
 import { Alert } from "antd";
 import type { CaseDetail } from "../../api/types";
+import { ContinueAs } from "../../app/demo/ContinueAs";
 import { Abridged } from "../../components/Abridged";
 import { CorrectedTag } from "../../components/Corrections";
 import { Sentence } from "../../components/Sentence";
@@ -48,6 +49,7 @@ export function Summary({ detail }: { detail: CaseDetail }) {
         />
         {detail.abridged ? <Abridged detail={detail} /> : <StageBar detail={detail} />}
       </div>
+      <ContinueAs number={detail.case.number} />
     </section>
   );
 }

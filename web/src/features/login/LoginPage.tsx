@@ -1,20 +1,19 @@
-import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
+import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { Button, Form, Input } from "antd";
-import { useEffect, useState } from "react";
-import { useLocation, useNavigate, useSearchParams } from "react-router";
+import { useState } from "react";
+import { useLocation, useNavigate } from "react-router";
 import { api, data } from "../../api/client";
 import { ApiError, errorMessage } from "../../api/errors";
 import { keys } from "../../api/keys";
-import type { DemoAccount } from "../../api/types";
 import { expired } from "../../app/session";
-import { notifyOtherTabs, onOtherTab } from "../../app/tabs";
+import { notifyOtherTabs } from "../../app/tabs";
 import { CodeInput } from "../../components/CodeInput";
 import { SiteFooter } from "../../components/SiteFooter";
 import { withBase } from "../../lib/base";
 import { hasOpinionDraft } from "../act/opinionDraft";
 import { useFounding, useNotice } from "./api";
-import { DemoAccountList } from "./DemoAccountList";
 import { SSOButton } from "./SSOButton";
+import { useNextPage } from "./useNextPage";
 import { WorkplaceEntry } from "./WorkplaceEntry";
 import "./login.css";
 
@@ -25,14 +24,12 @@ interface Credentials {
 }
 
 export function LoginPage() {
-  const [search] = useSearchParams();
   const navigate = useNavigate();
   const client = useQueryClient();
   const [form] = Form.useForm<Credentials>();
-  const [busy, setBusy] = useState<string>();
   const [coded, setCoded] = useState(false); // whoever signs in has a second factor
   const thrownOut = useLocation().state === expired;
-  const next = safeNext(search.get("next"));
+  const next = useNextPage();
 
   const notice = useNotice();
   const founding = useFounding();
@@ -41,8 +38,6 @@ export function LoginPage() {
       data(
         api.POST("/api/v1/session", { body: { ...credentials, ...(notice.data && { notice: notice.data.version }) } }),
       ),
-    onMutate: (credentials) => setBusy(credentials.login),
-    onSettled: () => setBusy(undefined),
     onError: (error) => {
       if (error instanceof ApiError && error.code.startsWith("login.code")) {
         setCoded(true);
@@ -56,26 +51,6 @@ export function LoginPage() {
       navigate(next, { replace: true });
     },
   });
-  // Whoever signs in again in one tab need not do so in the others.
-  useEffect(
-    () =>
-      onOtherTab(() => {
-        client.clear();
-        navigate(next, { replace: true });
-      }),
-    [client, navigate, next],
-  );
-  const demo = useDemo();
-  const pick = ({ login, password }: DemoAccount) => {
-    if (password) {
-      form.setFieldsValue({ login, password });
-      signIn.mutate({ login, password });
-      return;
-    }
-    // Without a published password the account is only filled in.
-    form.setFieldsValue({ login });
-    form.focusField("password");
-  };
 
   return (
     <main className="login">
@@ -119,32 +94,7 @@ export function LoginPage() {
         <p className="muted login-note">忘记密码请联系本单位管理员重置。</p>
         {notice.data && <p className="muted login-note">{notice.data.text}</p>}
       </section>
-      {demo.data && demo.data.length > 0 && <DemoAccountList accounts={demo.data} busy={busy} onPick={pick} />}
       <SiteFooter />
     </main>
   );
-}
-
-/** The demonstration's accounts; outside of a demonstration there are none. */
-function useDemo() {
-  return useQuery({
-    queryKey: ["demo-accounts"],
-    refetchInterval: ({ state }) => (state.data?.some((a) => a.busy) ? 2000 : false),
-    retry: false,
-    queryFn: async () => {
-      try {
-        return await data(api.GET("/api/v1/demo/accounts"));
-      } catch (error) {
-        if (error instanceof ApiError) {
-          return null;
-        }
-        throw error;
-      }
-    },
-  });
-}
-
-/** Only a page of this console: an address from a link must not lead elsewhere. */
-export function safeNext(next: string | null): string {
-  return next && /^\/(?![/\\])/.test(next) && !next.startsWith("/login") ? next : "/";
 }

@@ -7,7 +7,7 @@ import { ApiError, errorMessage } from "../../api/errors";
 import { keys } from "../../api/keys";
 import { notifyOtherTabs } from "../../app/tabs";
 import { CodeInput } from "../../components/CodeInput";
-import { safeNext } from "./LoginPage";
+import { safeNext } from "./useNextPage";
 import { useWorkplace } from "./WorkplaceEntry";
 
 /** What the tab stores while the browser is redirected to WeCom (企业微信). */

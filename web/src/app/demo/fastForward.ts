@@ -1,10 +1,11 @@
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { App } from "antd";
 import { useRef } from "react";
-import { api, data, once } from "../api/client";
-import { ApiError, errorMessage } from "../api/errors";
-import { keys } from "../api/keys";
-import { addDays, clockTime, type Day, dayOf, moment } from "../lib/dates";
+import { api, data, once } from "../../api/client";
+import { ApiError, errorMessage } from "../../api/errors";
+import { keys } from "../../api/keys";
+import { addDays, clockTime, type Day, dayOf } from "../../lib/dates";
+import { type Jump, noteKey } from "./note";
 
 // Moves the virtual clock of a demonstration forward, so that users can see deadlines pass without waiting.
 
@@ -48,16 +49,18 @@ async function jump(to: string): Promise<void> {
   await new Promise((resolve) => setTimeout(resolve, pause));
 }
 
-/** Moves the virtual clock day by day to the morning of a day, or without one to the next deadline. It can be stopped on the way. */
+/** Moves the virtual clock day by day to a moment, or without one to the next deadline. It can be stopped on the way. */
 export function useFastForward() {
   const client = useQueryClient();
   const { message } = App.useApp();
   const stopped = useRef(false);
   const run = useMutation({
-    mutationFn: async (day?: Day) => {
+    mutationFn: async (until?: string): Promise<Jump> => {
       stopped.current = false;
+      client.setQueryData(noteKey, null);
       const clock = await data(api.GET("/api/v1/clock"));
-      const target = day ? morningOf(day) : clock.next && stopFor(clock.next.at);
+      const feed = await data(api.GET("/api/v1/events", { params: { query: { after: "now" } } }));
+      const target = until ?? (clock.next && stopFor(clock.next.at));
       for (const stop of target ? stopsUntil(clock.now, target) : []) {
         if (stopped.current) {
           break;
@@ -65,9 +68,11 @@ export function useFastForward() {
         await jump(stop);
         await client.invalidateQueries({ queryKey: keys.clock });
       }
-      return data(api.GET("/api/v1/clock"));
+
+      const after = await data(api.GET("/api/v1/clock"));
+      return { from: clock.now, to: after.now, position: Number(feed.next) };
     },
-    onSuccess: (clock) => void message.info(`时间已快进到 ${moment(clock.now)}`),
+    onSuccess: (jump) => void client.setQueryData(noteKey, jump),
     onError: (error) => void message.warning(errorMessage(error)),
     onSettled: () => client.invalidateQueries(),
   });

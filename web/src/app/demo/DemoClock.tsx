@@ -1,16 +1,22 @@
 import { StepForwardOutlined } from "@ant-design/icons";
 import { Button, Input, Popover, Tooltip } from "antd";
-import { useState } from "react";
-import { PlainForm } from "../components/PlainForm";
-import { addDays, type Day, dayOf, daysBetween, moment } from "../lib/dates";
-import { nextMorningDay, useFastForward } from "./fastForward";
-import { useClock, useNow } from "./now";
-import "./demoClock.css";
+import { lazy, Suspense, useState } from "react";
+import { PlainForm } from "../../components/PlainForm";
+import { addDays, type Day, dayOf, daysBetween, moment } from "../../lib/dates";
+import { useClock, useNow } from "../now";
+import { useMe } from "../session";
+import { morningOf, nextMorningDay, useFastForward } from "./fastForward";
+import { useNote } from "./note";
+import "./demo.css";
+
+const ClockNote = lazy(() => import("./ClockNote"));
 
 /** The virtual clock of a demonstration or a training district. It moves on to the next deadline, or to a chosen day. */
 export function DemoClock() {
   const { data: clock, refetch } = useClock();
   const now = useNow();
+  const { fictional } = useMe();
+  const note = useNote();
   const forward = useFastForward();
   const [choosing, setChoosing] = useState(false);
   if (!clock?.virtual) {
@@ -21,7 +27,7 @@ export function DemoClock() {
   const label = next ? "快进到下一个期限" : "快进一天";
   const choose = (day: Day) => {
     setChoosing(false);
-    forward.start(day);
+    forward.start(morningOf(day));
   };
   return (
     <section className="demo-clock" aria-label="演练时间">
@@ -39,22 +45,23 @@ export function DemoClock() {
       </Popover>
       {forward.running ? (
         <Button size="small" onClick={forward.stop} aria-label="停止快进">
-          <span className="demo-long">停止快进</span>
-          <span className="demo-short">停止</span>
+          停止快进 {fictional && <span lang="en">Stop</span>}
         </Button>
       ) : (
-        <Tooltip title={why} onOpenChange={(open) => open && refetch()}>
+        <Tooltip placement="left" title={why} onOpenChange={(open) => open && refetch()}>
           <Button
             size="small"
             icon={<StepForwardOutlined aria-hidden />}
-            onClick={() => forward.start(next ? undefined : addDays(dayOf(now), 1))}
+            onClick={() => forward.start(next ? undefined : morningOf(addDays(dayOf(now), 1)))}
             aria-label={`${label}。${why}`}
           >
             <span className="demo-long">{label}</span>
-            <span className="demo-short">{next ? "期限" : "一天"}</span>
+            <span className="demo-short">{next ? "快进到期限" : label}</span>
+            {fictional && <span lang="en">Skip</span>}
           </Button>
         </Tooltip>
       )}
+      <Suspense>{note && <ClockNote note={note} />}</Suspense>
     </section>
   );
 }

@@ -1,0 +1,68 @@
+package server_test
+
+import (
+	"net/http"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/procedure"
+	"gongzhi/server"
+	"gongzhi/server/servertest"
+	"gongzhi/server/systems"
+)
+
+const nextTurnPath = "/demo/cases/" + servertest.SampleNumber + "/next"
+
+func TestTheNextPersonCanAnswer(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	next := func() server.NextTurn {
+		return servertest.ReadOK[server.NextTurn](t, w.As("clerk").Do(http.MethodGet, nextTurnPath, nil))
+	}
+
+	turn := next()
+	require.Equal(t, "colleague", turn.Person.ID)
+	require.Equal(t, w.TaskID, turn.Task)
+	require.Equal(t, http.StatusNotFound, w.As("stranger").Do(http.MethodGet, nextTurnPath, nil).Code)
+
+	w.Shuts("colleague")
+	require.Equal(t, "member", next().Person.ID)
+
+	w.AgreeTask(w.TaskID, "member")
+	w.CloseCase(servertest.SampleNumber, procedure.Completed)
+	require.Zero(t, next())
+}
+
+func TestTheNextPersonIsNotTheApplicant(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t, servertest.FiledBy("colleague"))
+
+	turn := servertest.ReadOK[server.NextTurn](t, w.As("colleague").Do(http.MethodGet, nextTurnPath, nil))
+	require.Equal(t, "member", turn.Person.ID)
+}
+
+func TestAJumpTellsItsRemindersToThoseWhoSeeTheCase(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	remind := func(rung procedure.Rung) {
+		w.Record(servertest.SampleNumber, procedure.TaskReminded, procedure.Reminded{Task: w.TaskID, Rung: rung})
+	}
+	remind(procedure.RungYellow)
+	before := servertest.ReadOK[systems.FeedPage](t, w.As("clerk").Do(http.MethodGet, "/events?after=now", nil))
+	remind(procedure.RungDue)
+	remind(procedure.RungRed)
+	remind(procedure.RungEscalate)
+	reminded := func(login string) []server.RemindedCase {
+		answer := w.As(login).Do(http.MethodGet, "/clock/reminders?after="+before.Next, nil)
+		return servertest.ReadOK[[]server.RemindedCase](t, answer)
+	}
+
+	seen := reminded("clerk")
+	require.Len(t, seen, 1)
+	require.Equal(t, "摸底登记", seen[0].Title)
+	require.Contains(t, seen[0].Who, "示例-")
+	require.Equal(t, 3, seen[0].Reminders)
+	require.Equal(t, "red", seen[0].Rung)
+	require.Empty(t, reminded("stranger"))
+}

@@ -1,6 +1,7 @@
 package server_test
 
 import (
+	"fmt"
 	"net/http"
 	"testing"
 
@@ -9,7 +10,6 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/server"
 	"gongzhi/server/servertest"
-	"gongzhi/server/systems"
 )
 
 const nextTurnPath = "/demo/cases/" + servertest.SampleNumber + "/next"
@@ -49,12 +49,13 @@ func TestAJumpTellsItsRemindersToThoseWhoSeeTheCase(t *testing.T) {
 		w.Record(servertest.SampleNumber, procedure.TaskReminded, procedure.Reminded{Task: w.TaskID, Rung: rung})
 	}
 	remind(procedure.RungYellow)
-	before := servertest.ReadOK[systems.FeedPage](t, w.As("clerk").Do(http.MethodGet, "/events?after=now", nil))
+	before, err := w.LastChange(t.Context())
+	require.NoError(t, err)
 	remind(procedure.RungDue)
 	remind(procedure.RungRed)
 	remind(procedure.RungEscalate)
 	reminded := func(login string) []server.RemindedCase {
-		answer := w.As(login).Do(http.MethodGet, "/clock/reminders?after="+before.Next, nil)
+		answer := w.As(login).Do(http.MethodGet, fmt.Sprint("/clock/reminders?after=", before), nil)
 		return servertest.ReadOK[[]server.RemindedCase](t, answer)
 	}
 

@@ -710,6 +710,7 @@ operations:
       | `notice.posted` | a public notice appears | |
       | `ping` | somebody tests a subscription | no `case` |
       | `system.restored` | a backup is restored, which undoes later events | no `case`; `kept_until` |
+
     parameters:
       type: {description: Only the events of these types., example: [case.closed]}
       case: {description: Only the events of the case with this number.}

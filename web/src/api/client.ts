@@ -17,6 +17,19 @@ export function onSessionLost(listener: Listener): () => void {
   return () => lost.delete(listener);
 }
 
+const sentAt = new WeakMap<Request, number>();
+let sessionSince = Number.NEGATIVE_INFINITY;
+
+/** Runs a request that replaces the session. Requests that were sent before it ends may get 401, which loses nothing. */
+export async function replacingSession<T>(replace: () => Promise<T>): Promise<T> {
+  sessionSince = Number.POSITIVE_INFINITY;
+  try {
+    return await replace();
+  } finally {
+    sessionSince = performance.now();
+  }
+}
+
 /** Returns a PUT or DELETE as a POST. Many firewalls pass only GET and POST, and refuse a header that names a method. */
 async function asPost(request: Request): Promise<Request> {
   const { headers, credentials, signal } = request;
@@ -27,17 +40,19 @@ async function asPost(request: Request): Promise<Request> {
 
 const middleware: Middleware = {
   onRequest({ request }) {
+    sentAt.set(request, performance.now());
     if (isUnattended()) {
       request.headers.set(unattendedHeader, "yes");
     }
     return request.method === "PUT" || request.method === "DELETE" ? asPost(request) : request;
   },
-  async onResponse({ response, schemaPath }) {
+  async onResponse({ request, response, schemaPath }) {
     if (response.ok) {
       return undefined;
     }
     const error = await errorOf(response);
-    if (error.status === 401 && !schemaPath.endsWith("/session")) {
+    const isOfThisSession = (sentAt.get(request) ?? performance.now()) > sessionSince;
+    if (error.status === 401 && isOfThisSession && !schemaPath.endsWith("/session")) {
       for (const listener of lost) {
         listener();
       }

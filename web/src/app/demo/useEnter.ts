@@ -1,6 +1,6 @@
 import { useQueryClient } from "@tanstack/react-query";
 import { useNavigate } from "react-router";
-import { api, data } from "../../api/client";
+import { api, data, replacingSession } from "../../api/client";
 import { keys } from "../../api/keys";
 import type { FormData } from "../../api/types";
 import { useButtonMutation } from "../../api/useWrite";
@@ -21,7 +21,8 @@ export function useEnter() {
   const client = useQueryClient();
   const navigate = useNavigate();
   return useButtonMutation({
-    mutationFn: ({ login }: Entry) => data(api.POST("/api/v1/demo/session", { body: { login } })),
+    mutationFn: ({ login }: Entry) =>
+      replacingSession(() => data(api.POST("/api/v1/demo/session", { body: { login } }))),
     onSuccess: (me, { to, note, form }) => {
       const session = client.getQueryCache().find({ queryKey: keys.me });
       client.removeQueries({ predicate: (query) => query !== session });

@@ -9,6 +9,7 @@ import { createRoot } from "react-dom/client";
 import { RouterProvider } from "react-router";
 import { trackUserActivity } from "./api/activity";
 import "./app/app.css";
+import "./app/lists.css";
 import { FrameBlockedPage } from "./app/FrameBlockedPage";
 import { queryClient } from "./app/queryClient";
 import { router } from "./app/router";

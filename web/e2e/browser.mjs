@@ -313,7 +313,7 @@ export async function byMenu(page, entry, view) {
     await link.click();
   } else {
     await more.click();
-    await page.getByRole("menuitem", { name: entry }).click();
+    await page.getByRole("menuitem", { name: entry, exact: true }).click();
   }
   if (view) {
     await menu(entry).getByRole("link", { name: view, exact: true }).click();

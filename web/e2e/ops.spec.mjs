@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { both, violations } from "./access.mjs";
 import { choose, enter, find, go, serving, shot, sizes, told } from "./browser.mjs";
-import { opsRow as item } from "./case.mjs";
+import { opsRow as item, pressMore } from "./case.mjs";
 import { Play } from "./play.mjs";
 
 /** An application whose formal review is late, and one that asks two communities in which nobody can act any more. */
@@ -19,7 +19,8 @@ const at = serving(async (url) => {
   const due = Math.max(...deadlines.map((d) => Date.parse(d.deadline.due)));
   await play.ask("ops.bai", "POST", "/clock/jump", { to: new Date(due + 60_000).toISOString() });
   empty = await play.accepted({ title: "协助入户登记", start: "2026-12-14", end: "2027-01-15" });
-  for (const user of ["sq0101.tao", "sq0102.jiang"]) {
+  // The heads go first, since they would get the directors' tasks.
+  for (const user of ["sq0101.jing", "sq0102.duan", "sq0101.tao", "sq0102.jiang"]) {
     await play.ask("admin.shui", "PUT", `/users/${user}`, { disabled: true });
   }
 });
@@ -244,8 +245,7 @@ describe("运行监控", () => {
   visit("only proposes to end a case on its page", async (page) => {
     const state = async () => (await play.ask("ops.bai", "GET", `/cases/${late}`)).case.state;
     await enter(page, "ops.bai", `/cases/${late}`);
-    await page.locator(".more-anchor > button").click();
-    await page.getByRole("button", { name: "终止办件" }).click();
+    await pressMore(page, "终止办件");
     await page.locator("form.act textarea").first().fill("重复立项。");
     await page.getByRole("button", { name: "提交复核" }).click();
     await page.getByText("已提交，待另一名工作人员复核后执行").waitFor();

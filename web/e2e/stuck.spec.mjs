@@ -55,6 +55,7 @@ async function ended() {
 
 async function unmanned() {
   await play.accepted(form("empty"));
+  await play.ask("admin.shui", "PUT", "/users/sq0201.pei", { disabled: true }); // the head, who would get the task
   await play.ask("admin.shui", "PUT", "/users/sq0201.xie", { disabled: true });
 }
 
@@ -108,7 +109,7 @@ describe("four kinds of standstill, one visit", () => {
         says: "无人可办",
         remedy: "改派",
         fill: async () => {
-          await find(page, page.getByLabel("接收人"), "示例-裴书");
+          await find(page, page.getByLabel("接收人"), "示例-骆监");
         },
         outcome: "原因已消除",
       });

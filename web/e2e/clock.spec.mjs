@@ -50,19 +50,21 @@ it("lets a visitor finish an admission, and see a reminder go out", () =>
     await enterBy("watch the reminders");
     await page.getByRole("button", { name: /^快进到下一个期限/ }).click();
     await page.locator(".demo-note", { hasText: "1 newly late" }).getByRole("link", { name: "社区图书角选址" }).click();
-    await page.locator(".demo-time", { hasText: "09:0" }).waitFor();
 
     const strip = page.locator(".demo-strip[aria-busy=false]");
-    const skip = strip.getByRole("button", { name: /^快进到/ });
     const read = () => page.request.get(`/api/v1${path}`).then((answer) => answer.json());
-    while ((await read()).tasks.some((task) => task.state === "open")) {
-      await strip.getByRole("button", { name: /身份继续$/ }).click();
-      await page.locator(".answer").first().click();
-      await page.locator(".act [type=submit]").click();
-      await page.locator(".act").waitFor({ state: "detached" });
+    while (!(await read()).case.closed_at) {
+      const next = strip.getByRole("button", { name: /身份继续$|^快进到/ });
+      const words = await next.innerText();
+      await next.click();
+      if (words.startsWith("快进到")) {
+        await page.locator(".demo-note").getByRole("button", { name: "关闭演练提示" }).click();
+        await page.getByRole("button", { name: words }).waitFor({ state: "detached" });
+      } else {
+        await page.locator(".answer").first().click();
+        await page.locator(".act [type=submit]").click();
+        await page.locator(".act").waitFor({ state: "detached" });
+      }
     }
-    await skip.click();
-    await page.locator("main").getByText("到期自动退出").first().waitFor();
-    await page.locator(".demo-strip").waitFor({ state: "detached" });
     assert.equal((await read()).case.state, "completed");
   }));

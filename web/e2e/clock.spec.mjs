@@ -62,6 +62,7 @@ it("lets a visitor finish an admission, and see a reminder go out", () =>
         await page.getByRole("button", { name: words }).waitFor({ state: "detached" });
       } else {
         await page.locator(".answer").first().click();
+        await page.locator(".act textarea").last().fill("按计划办理。");
         await page.locator(".act [type=submit]").click();
         await page.locator(".act").waitFor({ state: "detached" });
       }

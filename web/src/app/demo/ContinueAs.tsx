@@ -47,8 +47,8 @@ function NextPerson({ login, name, to }: { login: string; name: string; to: stri
         {isMe ? "以当前身份继续" : "以下一位办理人身份继续"}
       </Button>
       <span lang="en" className="muted">
-        {isMe ? "It is your turn." : `Continue as the next person, ${name}.`} The first answer usually moves the case
-        on.
+        {isMe ? "It is your turn." : `Continue as the next person, ${name}.`} Choose the first answer; type anything
+        where 必填 asks for text.
       </span>
     </>
   );

@@ -9,10 +9,12 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/domain/money"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
+	"gongzhi/procedure/slicex"
 	"gongzhi/store/db"
 )
 
@@ -110,30 +112,41 @@ func (r *Reader) indexMissing(
 	return pass("open = FALSE AND NOT EXISTS (SELECT 1 FROM fts_cases WHERE case_number = number)", r.indexClosed)
 }
 
-// indexStored adds the current forms of some cases to the search tables, and the closed ones among them to
-// the full-text index.
+// indexStored adds the current forms of some cases to the search tables, and new words of closed ones to the full-text
+// index. It leaves out a case that cannot be read, which the sweep reports.
 func (r *Reader) indexStored(tx *gorm.DB, numbers []string) error {
 	var rows []caseRow
 	if err := tx.Select("body").Where("number IN ?", numbers).Find(&rows).Error; err != nil {
 		return fmt.Errorf("read the cases to index: %w", err)
 	}
+	var hadWords []string
+	err := tx.Model(&wordsRow{}).Where("case_number IN ?", numbers).Pluck("case_number", &hadWords).Error
+	if err != nil {
+		return fmt.Errorf("look for indexed cases: %w", err)
+	}
 
-	forms, err := db.Convert(rows, func(row caseRow) (searchForm, error) {
+	var forms []searchForm
+	for _, row := range rows {
 		c, err := db.Decode[caseDoc](row.Body)
 		if err != nil {
-			return searchForm{}, err
+			continue
 		}
 		corrected, err := readCorrectedForm(tx, c)
-		return searchForm{c, corrected}, err
-	})
-	if err != nil {
-		return err
+		if err == nil {
+			forms = append(forms, searchForm{c, corrected})
+		} else if !damage.Is(err) {
+			return err
+		}
 	}
 	if err := r.saveFormWords(tx, forms); err != nil {
 		return err
 	}
 
-	return r.indexClosed(tx, numbers)
+	fresh := slicex.Filter(numbers, func(number string) bool { return !slices.Contains(hadWords, number) })
+	if len(fresh) == 0 {
+		return nil
+	}
+	return r.indexClosed(tx, fresh)
 }
 
 // readCorrectedForm returns the last stored correction of c's form, or nil.

@@ -90,16 +90,6 @@ func (s *Service) Awaited(ctx context.Context, tasks []record.Task) (map[string]
 	return all, nil
 }
 
-// AwaitedByID is Awaited for the ids of tasks.
-func (s *Service) AwaitedByID(ctx context.Context, ids []string) (map[string]*Awaited, error) {
-	numbers := slicex.Map(ids, func(id string) string { return id[:max(0, strings.LastIndexByte(id, '.'))] })
-	tasks, err := s.loadOpenTasks(ctx, numbers)
-	if err != nil {
-		return nil, err
-	}
-	return s.Awaited(ctx, slicex.Filter(tasks, func(t record.Task) bool { return slices.Contains(ids, t.ID) }))
-}
-
 // AddAwaited sets Awaited of the rows of a list of cases, for the task that each row shows.
 func (s *Service) AddAwaited(ctx context.Context, rows []CaseRow) error {
 	waiting := slicex.Filter(rows, func(r CaseRow) bool { return r.OpenTasks > 0 && !r.Unreadable })

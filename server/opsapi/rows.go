@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
 	"gongzhi/procedure/slicex"
@@ -176,9 +177,13 @@ func (s *Service) buildRows(ctx context.Context, incidents []ops.Incident, late 
 
 // describeRows adds to each row who has it, his reminders and its last remedy.
 func (s *Service) describeRows(ctx context.Context, rows []ops.Row) ([]MonitorRow, error) {
-	awaited, err := s.Cases.Awaited(ctx, slicex.FilterMap(rows, func(row ops.Row) (record.Task, bool) {
+	tasks := slicex.FilterMap(rows, func(row ops.Row) (record.Task, bool) {
 		return row.Work, row.Work.ID != "" && row.Source.State != ops.Resolved
-	}))
+	})
+	if err := damage.Skip(ctx, s.Cases.Lists.FillExpected(ctx, tasks)); err != nil {
+		return nil, err
+	}
+	awaited, err := s.Cases.Awaited(ctx, tasks)
 	if err != nil {
 		return nil, err
 	}

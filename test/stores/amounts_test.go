@@ -64,4 +64,9 @@ func testCaseAmounts(t *testing.T, all bundle) {
 	require.NoError(t, err)
 	require.Len(t, amounts, 1)
 	require.Equal(t, whole, amounts[lot].PartOf)
+
+	storetest.Exec(t, bundle, "UPDATE case_words SET fen = NULL, amount_title = NULL")
+	storetest.Exec(t, bundle, "UPDATE cases SET body = '[]' WHERE number = '"+other+"'")
+	require.NoError(t, bundle.IndexForms(ctx), "an unreadable case stops only itself")
+	require.EqualValues(t, 900, *total(storetest.Everything, "").Fen)
 }

@@ -43,7 +43,7 @@ export function Reminders({ of, short, read = true }: { of?: Awaited; short?: bo
     return null;
   }
   const { count, reach, channels, next } = of.reminders;
-  const none = reach === "none" ? "未发通知" : "已通知";
+  const none = reach === "none" ? "尚未提醒" : "已通知";
   const line = (...parts: (string | undefined)[]) => parts.filter(Boolean).join(" · ");
   const whole = line(count > 0 ? `已提醒 ${count} 次` : none, channels, next && `下次提醒 ${moment(next)}`);
   return (

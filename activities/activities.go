@@ -21,6 +21,7 @@ type Recorder interface {
 type Directory interface {
 	Holders(ctx context.Context, q record.HolderQuery) ([]procedure.Holder, error)
 	Manned(ctx context.Context, h procedure.Holder, day string) (bool, error)
+	IsInTerm(ctx context.Context, h procedure.Holder, day string) (bool, error)
 }
 
 // Calendars returns the current calendar, or an older version by its digest.

@@ -38,7 +38,6 @@ type PlanRequest struct {
 	Running *calendar.Deadline
 	AsOf    procedure.AsOf
 	People  bool // false: only dates are wanted
-	IsCopy  bool `json:",omitempty"` // the people get a copy, and no task
 	// System is the connection whose service account is asked too.
 	System string `json:",omitempty"`
 	// Beside is a post of the filing unit that is asked too, while somebody holds it.
@@ -226,8 +225,9 @@ func (a *Activities) planPeople(ctx context.Context, req PlanRequest, plan *Plan
 	return a.planHolders(ctx, req, holders, plan)
 }
 
-// replaceVacant returns holders with the unit's head in place of each vacant post, if the seat has OrHead. A copy for
-// a duty of the district goes to a head only if no unit has anybody for it, because the duty may have moved.
+// replaceVacant returns holders with the unit's head in place of each vacant post, if the seat has OrHead. A duty of
+// the district may have moved to another unit. So it goes to a head only if no unit has anybody for it or, where every
+// unit signs, if the term of his unit's post has not ended.
 func (a *Activities) replaceVacant(
 	ctx context.Context, req PlanRequest, holders []procedure.Holder,
 ) ([]procedure.Holder, error) {
@@ -236,7 +236,9 @@ func (a *Activities) replaceVacant(
 	}
 
 	day := req.holderQuery().Day
-	if req.IsCopy && req.Seat.Where == procedure.AtDistrict && !req.Seat.EveryUnit {
+	mayHaveMoved := req.Seat.Where == procedure.AtDistrict && !req.Seat.EveryUnit
+	eachSigns := req.Opening != nil && req.Opening.Sign != procedure.Single && req.Opening.Sign != procedure.Any
+	if mayHaveMoved && !eachSigns {
 		if vacant, err := a.findUnmanned(ctx, holders, day); err != nil || len(vacant) < len(holders) {
 			return holders, err
 		}
@@ -248,6 +250,14 @@ func (a *Activities) replaceVacant(
 		h, err := procedure.PostOrHead(post, isManned)
 		if err != nil {
 			return nil, fmt.Errorf("head of %s: %w", post.Unit, err)
+		}
+		if mayHaveMoved && eachSigns && !h.IsSame(post) {
+			switch isInTerm, err := a.Directory.IsInTerm(ctx, post, day); {
+			case err != nil:
+				return nil, fmt.Errorf("term of %s: %w", post.Unit, err)
+			case !isInTerm:
+				h = post
+			}
 		}
 		reached = append(reached, h)
 	}

@@ -66,7 +66,7 @@ func foldTaskOpened(f *fold, e procedure.Event, p procedure.Opened) error {
 }
 
 // countLapses returns how many consecutive rounds of the stage, just before the new task p, ended without an
-// answer from its post.
+// answer from its post, although somebody held it.
 func (f *fold) countLapses(p procedure.Opened) (int, error) {
 	if p.Round < 2 || p.Added != "" {
 		return 0, nil
@@ -76,8 +76,8 @@ func (f *fold) countLapses(p procedure.Opened) (int, error) {
 	lapsed := 0
 	for _, it := range tasks {
 		t := &it.value
-		if t.ClosedFor() == procedure.DropSilent && t.Stage == p.Stage && t.Round == p.Round-1 &&
-			t.Post().IsSame(post) {
+		wasSilent := t.ClosedFor() == procedure.DropSilent && !t.Unmanned
+		if wasSilent && t.Stage == p.Stage && t.Round == p.Round-1 && t.Post().IsSame(post) {
 			lapsed = max(lapsed, t.Lapsed+1)
 		}
 	}

@@ -94,6 +94,11 @@ func testHolders(t *testing.T, bundle storetest.Bundle) {
 	manned(false, storetest.StreetA, "2026-09-01") // the account is disabled
 	manned(true, storetest.StreetB, "2026-08-31")
 	manned(false, storetest.StreetB, "2026-09-01") // the term is over
+	for h, want := range map[procedure.Holder]bool{storetest.StreetA: true, storetest.StreetB: false} {
+		isInTerm, err := bundle.IsInTerm(ctx, h, "2026-09-01")
+		require.NoError(t, err)
+		require.Equal(t, want, isInTerm, h.Unit)
+	}
 	manned(false, procedure.Holder{Unit: "XW-GV", Role: "street.office"}, "2026-09-01")
 	manned(true, procedure.Holder{Unit: "XW-BG", User: "li"}, "2026-09-01")
 	manned(false, procedure.Holder{Unit: "XW-01", User: "off"}, "2026-09-01")

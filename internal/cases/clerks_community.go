@@ -179,7 +179,7 @@ func (s *Service) planClerkedMove(
 	}
 
 	if move == nil || move.To.IsSame(t.Holder) {
-		return loaded.planReassignment(ctx, seating, t, taken)
+		return s.planReassignment(ctx, loaded, seating, t, taken)
 	}
 	return []procedure.Assignment{{Holder: t.Holder, Recused: move}}, nil
 }

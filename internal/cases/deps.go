@@ -153,6 +153,8 @@ type People interface {
 	vacancy.Posts
 	// DistrictSetup says which procedures a district uses.
 	DistrictSetup(ctx context.Context, district string) (record.DistrictSetup, error)
+	// IsInTerm reports whether a unit has a post on a day, whether or not an enabled user holds it.
+	IsInTerm(ctx context.Context, h procedure.Holder, day string) (bool, error)
 	// PostsOf returns the posts that are in force on a day.
 	PostsOf(ctx context.Context, user, day string) ([]record.Post, error)
 	// StaffSinceFiling returns all who have held a post in a unit since a case was filed. An empty unit is the

@@ -51,8 +51,8 @@ func (loaded Loaded) findOfficeMove(
 
 // findHeadOfVacantPost returns the head for a task whose post is vacant, if its stage FallsToHead. Otherwise it
 // returns nil.
-func (loaded Loaded) findHeadOfVacantPost(
-	ctx context.Context, seating procedure.Seating, t record.Task,
+func (s *Service) findHeadOfVacantPost(
+	ctx context.Context, loaded Loaded, seating procedure.Seating, t record.Task,
 ) (*procedure.Holder, error) {
 	stage, _ := loaded.proc.Stage(t.Stage)
 	if !stage.FallsToHead() || !isDecidingTask(t) || !t.Holder.IsSame(t.Post()) {
@@ -66,7 +66,37 @@ func (loaded Loaded) findHeadOfVacantPost(
 	if err != nil || head.IsSame(t.Holder) {
 		return nil, err
 	}
+
+	if hasMoved, err := s.hasDutyMoved(ctx, seating, stage.Seat, t.Holder); err != nil || hasMoved {
+		return nil, err
+	}
 	return &head, nil
+}
+
+// hasDutyMoved reports whether a vacant post had a duty of the district that its unit has lost. Where every unit
+// signs, that is so once the post's term has ended, and otherwise if another unit has somebody for the duty.
+func (s *Service) hasDutyMoved(
+	ctx context.Context, seating procedure.Seating, seat procedure.Seat, post procedure.Holder,
+) (bool, error) {
+	if seat.Where != procedure.AtDistrict || seat.EveryUnit {
+		return false, nil
+	}
+	if seating.Sign != procedure.Single && seating.Sign != procedure.Any {
+		isInTerm, err := s.People.IsInTerm(ctx, post, seating.Day)
+		return !isInTerm, err
+	}
+
+	query := record.HolderQuery{District: seating.District, Seat: seat, Day: seating.Day}
+	holders, err := seating.Staffing.Holders(ctx, query)
+	if err != nil {
+		return false, err
+	}
+	for _, h := range holders {
+		if people, err := seating.Staffing.Incumbents(ctx, h, seating.Day); err != nil || len(people) > 0 {
+			return true, err
+		}
+	}
+	return false, nil
 }
 
 // findStandIns returns, by stage, the head as whom the user may open an amendment that belongs to an empty office.

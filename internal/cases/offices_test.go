@@ -50,7 +50,7 @@ func TestTheHeadTakesOverFromAVacantPostIfSilenceEndsTheStage(t *testing.T) {
 	rule := serviceRuleOf(t, func(w *workplace) (*procedure.Holder, error) {
 		loaded := w.load(t, "sun")
 		seating := w.service.newSeating(loaded, "review", w.service.People)
-		return loaded.findHeadOfVacantPost(t.Context(), seating, *w.review())
+		return w.service.findHeadOfVacantPost(t.Context(), loaded, seating, *w.review())
 	}, func(w *workplace) {
 		w.stage("review").Silence, w.review().Holder = procedure.Noted, post
 		w.appoint("wang", head.Unit, head.Role)
@@ -61,4 +61,13 @@ func TestTheHeadTakesOverFromAVacantPostIfSilenceEndsTheStage(t *testing.T) {
 	rule.gives(nil, "the case waits for it", func(w *workplace) { w.stage("review").Silence = procedure.Duty })
 	rule.gives(nil, "it was only added as a signer", reviewIsAdded)
 	rule.gives(nil, "the task was handed to it", func(w *workplace) { w.review().Seat = new(streetOffice()) })
+
+	ofDistrict := func(w *workplace) {
+		w.stage("review").Seat = procedure.Seat{Role: post.Role, Where: procedure.AtDistrict}
+	}
+	heldElsewhere := func(w *workplace) { w.appoint("li", "district", post.Role) }
+	eachSigns := func(w *workplace) { w.stage("review").Sign = procedure.Collect }
+	rule.gives(&head, "no unit has anybody for the duty", ofDistrict)
+	rule.gives(nil, "the duty has moved", ofDistrict, heldElsewhere)
+	rule.gives(nil, "the unit is no longer among those that sign", ofDistrict, eachSigns)
 }

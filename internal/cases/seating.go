@@ -153,7 +153,7 @@ func (s *Service) seatChanges(
 		case t.Unfinished():
 			seats, err = s.planReturnFromClerk(ctx, loaded, t)
 			if err == nil && len(seats) == 0 {
-				seats, err = loaded.planReassignment(ctx, seating, t, substitutes)
+				seats, err = s.planReassignment(ctx, loaded, seating, t, substitutes)
 			}
 		}
 
@@ -294,8 +294,8 @@ func (loaded Loaded) postToRestore(
 
 // planReassignment returns the assignment that brings an open task up to date with vacancies and recusals, or nil if
 // nothing changed. taken are the substitutes already chosen for other tasks.
-func (loaded Loaded) planReassignment(
-	ctx context.Context, seating procedure.Seating, task record.Task, taken []procedure.Holder,
+func (s *Service) planReassignment(
+	ctx context.Context, loaded Loaded, seating procedure.Seating, task record.Task, taken []procedure.Holder,
 ) ([]procedure.Assignment, error) {
 	switch to, err := loaded.findOfficeMove(ctx, seating, task); {
 	case err != nil:
@@ -311,7 +311,7 @@ func (loaded Loaded) planReassignment(
 		return []procedure.Assignment{{Holder: task.Holder, Restored: restored}}, nil
 	}
 
-	switch head, err := loaded.findHeadOfVacantPost(ctx, seating, task); {
+	switch head, err := s.findHeadOfVacantPost(ctx, loaded, seating, task); {
 	case err != nil:
 		return nil, err
 	case head != nil:

@@ -214,6 +214,11 @@ func (p workplacePeople) Holders(_ context.Context, q procedure.HolderQuery) (ho
 	return holders, nil
 }
 
+func (p workplacePeople) IsInTerm(ctx context.Context, h procedure.Holder, day string) (bool, error) {
+	people, err := p.Incumbents(ctx, h, day)
+	return len(people) > 0, err
+}
+
 func (p workplacePeople) Incumbents(ctx context.Context, h procedure.Holder, day string) ([]procedure.Person, error) {
 	holds := func(post record.Post) bool {
 		return access.ConfersRights(post, h, p.w.units) && (h.User == "" || h.User == post.User)

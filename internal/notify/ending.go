@@ -114,7 +114,7 @@ func (r *endReport) tellOverseersOfWork() {
 func describeMissedReports(tasks []record.Task) string {
 	var names []string
 	for _, task := range tasks {
-		hasExpiredUnanswered := task.ClosedFor() == procedure.DropSilent
+		hasExpiredUnanswered := task.ClosedFor() == procedure.DropSilent && !task.Unmanned
 		if hasExpiredUnanswered {
 			names = record.AppendOnce(names, task.Holder.Title())
 		}

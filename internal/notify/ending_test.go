@@ -32,6 +32,8 @@ func TestThoseWhoExecuteHearOfTheEnd(t *testing.T) {
 	s.answer(admission.Handover, "甲社区", 1, procedure.Received)
 	s.open(admission.Handover, "乙社区", 1)
 	s.open(admission.Progress, "甲社区", 1).WhyClosed = procedure.WhySilent
+	unreached := s.open(admission.Progress, "乙社区", 1)
+	unreached.DropCause, unreached.Unmanned = procedure.DropSilent, true
 
 	s.now = s.now.AddDate(0, 1, 0)
 	require.Equal(t, []string{

@@ -158,7 +158,7 @@ func (s CaseState) reportLapse(e procedure.Event, lapsed record.Task) []Message 
 	own.Subject = lapsed.Subject
 	own.Day = formatDeadline(lapsed)
 
-	var steps, silent []string
+	var steps, silent, unreached []string
 	for _, t := range s.Tasks {
 		if formatDeadline(t) != own.Day || t.Stage == procedure.ConfirmationStage {
 			continue
@@ -170,21 +170,27 @@ func (s CaseState) reportLapse(e procedure.Event, lapsed record.Task) []Message 
 		follows := t.ClosedAt == nil && (t.Stage == lapsed.Stage || stage.Silence == procedure.Noted)
 		if (t.ID == lapsed.ID || follows) && !isApplicant(t.Holder, s.Case) {
 			steps = record.AppendOnce(steps, "「"+t.Title+"」")
-			name := t.Holder.Title()
 			if t.Unmanned {
-				name += "（无人可办）"
+				unreached = record.AppendOnce(unreached, t.Holder.Title())
+			} else {
+				silent = record.AppendOnce(silent, t.Holder.Title())
 			}
-			silent = record.AppendOnce(silent, name)
 		}
 	}
-	if len(silent) == 0 {
+	if len(steps) == 0 {
 		return []Message{own}
 	}
+
 	m := newMessage(e, s.Case)
 	m.Source += ".applicant"
 	m.Kind = Update
-	m.Remark = fmt.Sprintf("%s已于 %s 到期，%s未答复，记为逾期未反馈",
-		strings.Join(steps, ""), formatDay(own.Day), listNames(silent))
+	m.Remark = fmt.Sprintf("%s已于 %s 到期", strings.Join(steps, ""), formatDay(own.Day))
+	if len(silent) > 0 {
+		m.Remark += "，" + listNames(silent) + "未答复，记为逾期未反馈"
+	}
+	if len(unreached) > 0 {
+		m.Remark += "。" + listNames(unreached) + "：" + procedure.WhyUnreached
+	}
 	return append(toApplicant(m, s.Case), own)
 }
 

@@ -395,7 +395,13 @@ func TestTheApplicantHearsThatASilentPostWasVacant(t *testing.T) {
 	task.WhyClosed = procedure.WhySilent
 	task.Unmanned = true
 	texts := s.news(procedure.TaskClosed, procedure.SystemClock, procedure.Dropped{Task: task.ID, Why: task.WhyClosed})
-	require.Contains(t, texts[0], "财政局（无人可办）")
+	require.Contains(t, texts[0], "财政局："+procedure.WhyUnreached)
+	require.NotContains(t, texts[0], procedure.WhySilent)
+
+	s.open(admission.JointReview, "民政局", 1)
+	s.open(admission.JointReview, "司法局", 1).Unmanned = true
+	texts = s.news(procedure.TaskClosed, procedure.SystemClock, procedure.Dropped{Task: task.ID, Why: task.WhyClosed})
+	require.Contains(t, texts[0], "到期，民政局未答复，记为逾期未反馈。财政局、司法局："+procedure.WhyUnreached)
 }
 
 func TestWhomTheNewsOfALapseNames(t *testing.T) {

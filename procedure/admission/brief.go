@@ -168,37 +168,71 @@ func brief(_ context.Context, in procedure.Briefing) (b procedure.Brief, err err
 
 // warnOfSilence names the members whose last task in the joint review has ended without an answer.
 func warnOfSilence(b *procedure.Brief, h procedure.History, events []procedure.Event) error {
-	isSilent := map[string]bool{}
-	word := procedure.WhySilent
-	for _, e := range events {
-		if e.Type != procedure.TaskClosed {
-			continue
-		}
-		var closed procedure.Dropped
-		if err := json.Unmarshal(e.Data, &closed); err != nil {
-			return err
-		}
-		isSilent[closed.Task] = closed.Reason() == procedure.DropSilent || closed.Cause.IsCutOff()
-		if closed.Cause.IsCutOff() || closed.Why == procedure.WhyUnreached {
-			word = procedure.Unanswered
-		}
+	words, err := describeSilentTasks(events)
+	if err != nil {
+		return err
 	}
 
-	var names []string
+	var last []procedure.OpenedTask
 	for _, t := range h.Tasks {
-		if t.Stage != JointReview.Name || t.Added != "" {
-			continue
-		}
-		names = slices.DeleteFunc(names, func(name string) bool { return name == t.Holder.Title() })
-		if isSilent[t.Task] {
-			names = append(names, t.Holder.Title())
+		if t.Stage == JointReview.Name && t.Added == "" {
+			isEarlier := func(o procedure.OpenedTask) bool { return o.Holder.Title() == t.Holder.Title() }
+			last = append(slices.DeleteFunc(last, isEarlier), t)
 		}
 	}
 
-	if len(names) > 0 {
-		b.Findings.Warn("admission.silent", "", "评估会审中，%s%s，不视为同意", strings.Join(names, "、"), word)
+	var clauses []string
+	for _, word := range []string{procedure.WhySilent, procedure.Unanswered} {
+		tasks := slicex.Filter(last, func(t procedure.OpenedTask) bool { return words[t.Task] == word })
+		names := slicex.Map(tasks, func(t procedure.OpenedTask) string { return t.Holder.Title() })
+		if len(names) > 0 {
+			clauses = append(clauses, strings.Join(names, "、")+word)
+		}
+	}
+
+	if len(clauses) > 0 {
+		b.Findings.Warn("admission.silent", "", "评估会审中，%s，不视为同意", strings.Join(clauses, "，"))
 	}
 	return nil
+}
+
+// describeSilentTasks returns, by task, the word for its having ended without an answer. A task that was cut off, or
+// that nobody could answer, is not called late.
+func describeSilentTasks(events []procedure.Event) (map[string]string, error) {
+	words := map[string]string{}
+	unmanned := map[string]*procedure.Tasked{}
+	for _, e := range events {
+		var tasked procedure.Tasked
+		var moved procedure.Moved
+		var closed procedure.Dropped
+		var err error
+		switch e.Type {
+		case procedure.TaskUnmanned:
+			err = json.Unmarshal(e.Data, &tasked)
+			unmanned[tasked.Task] = &tasked
+		case procedure.TaskRead:
+			err = json.Unmarshal(e.Data, &tasked)
+			if was := unmanned[tasked.Task]; was != nil && !was.Recused {
+				delete(unmanned, tasked.Task)
+			}
+		case procedure.TaskMoved:
+			err = json.Unmarshal(e.Data, &moved)
+			delete(unmanned, moved.Task)
+		case procedure.TaskClosed:
+			err = json.Unmarshal(e.Data, &closed)
+		}
+
+		isSilent := closed.Reason() == procedure.DropSilent
+		switch {
+		case err != nil:
+			return nil, err
+		case closed.Cause.IsCutOff(), isSilent && unmanned[closed.Task] != nil:
+			words[closed.Task] = procedure.Unanswered
+		case isSilent:
+			words[closed.Task] = procedure.WhySilent
+		}
+	}
+	return words, nil
 }
 
 // warnOfLapse says on which day an emergency lapses, or that it has lapsed.

@@ -3,6 +3,7 @@ package admission
 import (
 	"context"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -62,4 +63,26 @@ func TestAnInquiryLeadsWithTheComplaintOfItsRound(t *testing.T) {
 	require.Equal(t, "只在工作日", b.Note)
 	require.Len(t, b.Findings, 1)
 	require.Equal(t, "admission.complaint_hidden", b.Findings[0].Code)
+}
+
+func TestEachSilentMemberHasItsOwnWord(t *testing.T) {
+	t.Parallel()
+	var h procedure.History
+	var events []procedure.Event
+	add := func(kind procedure.EventType, payload any) {
+		events = append(events, procedure.NewEvent(kind, time.Time{}, procedure.SystemEngine, "", payload))
+	}
+	add(procedure.TaskUnmanned, procedure.Tasked{Task: "乙"})
+	add(procedure.TaskUnmanned, procedure.Tasked{Task: "丙"})
+	add(procedure.TaskMoved, procedure.Moved{Task: "丙"})
+	for _, unit := range []string{"甲", "乙", "丙"} {
+		opened := procedure.Opened{Task: unit, Stage: JointReview.Name, Holder: procedure.Holder{UnitName: unit}}
+		h.Tasks = append(h.Tasks, procedure.OpenedTask{Opened: opened})
+		add(procedure.TaskClosed, procedure.Dropped{Task: unit, Cause: procedure.DropSilent})
+	}
+
+	var b procedure.Brief
+	require.NoError(t, warnOfSilence(&b, h, events))
+
+	require.Equal(t, "评估会审中，甲、丙逾期未反馈，乙未反馈，不视为同意", b.Findings[0].Message)
 }

@@ -92,8 +92,10 @@ func Check(f Form, stage string, today calendar.Date) []procedure.Finding {
 	if f.DraftPosted.After(today) {
 		out.Block("convention.draft_posted", "draft_posted", "草案张贴日期不得晚于今天。尚未张贴的无需填写")
 	}
-	out.BlockDistantDay("draft_posted", f.DraftPosted, today)
-	out.BlockDistantDay("studied_on", f.Studied, today)
+	if stage == "" { // no later stage can change these days
+		out.BlockDistantDay("draft_posted", f.DraftPosted, today)
+		out.BlockDistantDay("studied_on", f.Studied, today)
+	}
 	if f.Studied.After(today) {
 		out.Block("convention.studied_on", "studied_on", "党组织研究日期不得晚于今天。尚未研究的无需填写")
 	}

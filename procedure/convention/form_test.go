@@ -50,6 +50,16 @@ func TestCheck(t *testing.T) {
 			form:  met(func(f *Form) { f.Title = "公约\n全文" }),
 			code:  "form.one_line",
 		},
+		"a mistyped year when it is filed": {
+			stage: "",
+			form:  met(func(f *Form) { f.Studied = calendar.Date{Year: 2016, Month: 9, Day: 1} }),
+			code:  "form.date_far",
+		},
+		"a mistyped year that is already stored": {
+			stage: Draft.Name,
+			form:  met(func(f *Form) { f.Studied = calendar.Date{Year: 2016, Month: 9, Day: 1} }),
+			code:  "",
+		},
 		"nobody is named to decide": {
 			stage: Draft.Name,
 			form:  met(func(f *Form) { f.Meeting = Meeting{} }),

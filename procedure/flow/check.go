@@ -419,8 +419,10 @@ func (d *Definition) CheckVacancies(held func(procedure.Role) bool) []Flaw {
 		if who == nil || who.isFiler() {
 			continue
 		}
-		role := d.Seat(*who).Role
-		headActs := l.Ask != nil && d.fallsToHead(l.Ask) && slices.ContainsFunc(role.Heads(), held)
+		seat := d.Seat(*who)
+		role := seat.Role
+		mayHaveNoUnit := seat.Where == procedure.AtDistrict && !seat.EveryUnit
+		headActs := l.Ask != nil && !mayHaveNoUnit && d.fallsToHead(l.Ask) && slices.ContainsFunc(role.Heads(), held)
 		if !held(role) && !headActs {
 			c.locateAtLine(*l)
 			c.addVacancy(&c.flaws, "seat.vacant", "%s尚无人担任%s，请先设置任职或更换岗位",

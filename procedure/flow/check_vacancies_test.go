@@ -26,3 +26,13 @@ func TestOneVacancyIsOneProblem(t *testing.T) {
 	require.Contains(t, warnings, "seat.rare review")
 	require.NotContains(t, warnings, "seat.rare first")
 }
+
+func TestNoHeadStandsInForADutyThatNoUnitOfTheDistrictHas(t *testing.T) {
+	t.Parallel()
+	d := Template("report")
+	d.Stage("grid").Who = Who{Role: procedure.Auditor, At: string(procedure.AtDistrict)}
+
+	flaws := d.CheckVacancies(func(r procedure.Role) bool { return r != procedure.Auditor })
+
+	require.Equal(t, []string{"seat.vacant grid"}, codes(flaws))
+}

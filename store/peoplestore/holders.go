@@ -183,6 +183,19 @@ func (r *Reader) Manned(ctx context.Context, h procedure.Holder, day string) (bo
 	return len(people) > 0, err
 }
 
+// IsInTerm reports whether the unit of h has its post on a civil day, whether or not an enabled user holds it.
+func (r *Reader) IsInTerm(ctx context.Context, h procedure.Holder, day string) (bool, error) {
+	var count int64
+	holds := Confers("held.u", "held.r", "held.p")
+	err := r.db.Read(ctx).Raw(`SELECT count(*) FROM `+givenHolder+` JOIN posts ON `+holds+`
+		WHERE from_day <= ? AND (to_day = '' OR to_day >= ?)`,
+		h.Unit, string(h.Role), h.User, day, day).Scan(&count).Error
+	if err != nil {
+		return false, fmt.Errorf("read the term of a post: %w", err)
+	}
+	return count > 0, nil
+}
+
 // narrowForJoinedStreets filters rows, the units with a seat's role, where formerly standalone streets have joined
 // the district. A case filed before its street joined keeps that street's units. A district role counts in a joined
 // street only while somebody holds it; the case's own street is preferred, then the district's units, then the

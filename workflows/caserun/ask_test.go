@@ -163,3 +163,19 @@ func TestARoundReportsWhoAnsweredAndWhetherAFormCame(t *testing.T) {
 	require.Equal(t, "sun", asked.answerer.User)
 	require.True(t, *asked.hasForm)
 }
+
+func TestMustReachOutlastsACheckpointAndAMigration(t *testing.T) {
+	t.Parallel()
+	b := newBench(t, november(3, 0))
+	b.r.lane = b.lane
+	declared := b.r.stage
+	b.r.stage.MustReach = true
+	c := Control{b.Case}
+
+	var saved *SavedLineRound
+	c.Save(func(save func(*Round) *SavedLineRound) { saved = save(b.r) })
+	require.True(t, c.RestoreRound(saved, b.r.lane).stage.MustReach)
+
+	b.r.Renew(declared, nil, nil)
+	require.True(t, b.r.stage.MustReach)
+}

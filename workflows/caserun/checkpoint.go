@@ -47,6 +47,8 @@ type SavedLineRound struct {
 	Silence procedure.Silence  `json:"silence,omitempty"`
 	Within  *procedure.Span    `json:"within,omitempty"`
 	Answers []procedure.Answer `json:"answers"`
+
+	MustReach bool `json:"must_reach,omitempty"`
 }
 
 // CheckpointWhenLong returns at once. When the history is long, the case is idle and canSave is true, the case
@@ -139,6 +141,7 @@ func (c Control) Save(saveRounds func(save func(*Round) *SavedLineRound)) SavedC
 			Seat:       r.stage.Seat,
 			Silence:    r.stage.Silence,
 			Within:     r.stage.Within,
+			MustReach:  r.stage.MustReach,
 		}
 
 		for _, o := range r.stage.Options {
@@ -232,6 +235,7 @@ func (c Control) RestoreRound(saved *SavedLineRound, l *Lane) *Round {
 	r.stage.Seat = saved.Seat
 	r.stage.Silence = saved.Silence
 	r.stage.Within = saved.Within
+	r.stage.MustReach = saved.MustReach
 	r.stage.Options = slices.DeleteFunc(slices.Clone(r.stage.Options), func(o procedure.Option) bool {
 		return !slices.Contains(saved.Answers, o.Answer)
 	})

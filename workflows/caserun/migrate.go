@@ -111,6 +111,7 @@ func (r *Round) Renew(stage procedure.Stage, back []string, led *Round) (tasks [
 	stage.Seat = r.stage.Seat
 	stage.Silence = r.stage.Silence
 	stage.Within = r.stage.Within
+	stage.MustReach = r.stage.MustReach
 	r.stage = stage
 	r.lane.previous, r.lane.chain = led, append(slices.Clone(back), stage.Name)
 	for _, t := range r.tasks {

@@ -86,7 +86,7 @@ func (c Case) CopyToHolder(h procedure.Holder, why string) {
 // Recipients returns who gets a copy for a seat today: its holders, and the unit's head for a vacant post.
 func (c Seats) Recipients(seat procedure.Seat, target string) []procedure.Holder {
 	seat.OrHead = true
-	p, _ := c.resolvePlan(activities.PlanRequest{Seat: seat, Target: target, People: true, IsCopy: true}, "抄送")
+	p, _ := c.resolvePlan(activities.PlanRequest{Seat: seat, Target: target, People: true}, "抄送")
 	return p.Holders
 }
 

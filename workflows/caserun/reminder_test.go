@@ -312,7 +312,7 @@ func TestEmptyUnit_IsNotRecordedAsSilent(t *testing.T) {
 	closed := c.Of(procedure.TaskClosed)
 	require.Equal(t, procedure.WhySilent, wt.Payload[procedure.Dropped](closed[0]).Why)
 	require.Equal(t, procedure.WhyUnreached, wt.Payload[procedure.Dropped](closed[1]).Why)
-	require.NotContains(t, wt.One[procedure.Left](c, procedure.StageLeft).Text, procedure.WhySilent)
+	require.Equal(t, "逾期未反馈 1，未反馈 1", wt.One[procedure.Left](c, procedure.StageLeft).Text)
 }
 
 func TestEmptyUnit_KeepsItsRightToAnswer(t *testing.T) {

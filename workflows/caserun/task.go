@@ -235,7 +235,7 @@ func (r *Round) conclude() {
 			continue // advice
 		}
 
-		count[t.answer]++
+		count[r.countedAnswer(t)]++
 		switch {
 		case t.answer == procedure.Return:
 			r.answer, r.back = procedure.Return, t
@@ -278,9 +278,6 @@ func (r *Round) summary(count map[procedure.Answer]int) string {
 		n := count[o.Answer]
 		delete(count, o.Answer)
 		word := o.Word()
-		if o.Answer == procedure.Silent && (r.wasCutOff() || r.wasUnreached()) {
-			word = procedure.Unanswered
-		}
 
 		switch {
 		case n == 0:
@@ -294,9 +291,15 @@ func (r *Round) summary(count map[procedure.Answer]int) string {
 	return strings.Join(parts, "，")
 }
 
-// wasUnreached reports whether a task was closed at its deadline while nobody could answer it.
-func (r *Round) wasUnreached() bool {
-	return slices.ContainsFunc(r.tasks, func(t *task) bool { return t.state == taskSilent && t.unmanned })
+// unanswered stands in a summary for silence that is not the holder's fault. No task has it as its answer.
+const unanswered procedure.Answer = "(unanswered)"
+
+// countedAnswer returns the answer under which the summary counts t.
+func (r *Round) countedAnswer(t *task) procedure.Answer {
+	if t.answer == procedure.Silent && (t.unmanned || r.wasCutOff()) {
+		return unanswered
+	}
+	return t.answer
 }
 
 // implicitOptions are the answers that can occur although a stage does not offer them.
@@ -304,6 +307,7 @@ var implicitOptions = []procedure.Option{
 	{Answer: procedure.Known},
 	{Answer: procedure.Return},
 	{Answer: procedure.Silent},
+	{Answer: unanswered, Said: procedure.Unanswered},
 }
 
 // dropReason returns the cause and the Chinese reason with which the round's unanswered tasks are closed.

@@ -74,6 +74,8 @@ func (c *Harness) Manned(_ context.Context, h procedure.Holder, _ string) (bool,
 	return !c.Vacant[h.Unit] && !c.Vacant[h.Unit+"/"+string(h.Role)], nil
 }
 
+func (c *Harness) IsInTerm(context.Context, procedure.Holder, string) (bool, error) { return true, nil }
+
 func (c *Harness) Calendar(context.Context, string) (*calendar.Calendar, error) {
 	c.Mu.Lock()
 	defer c.Mu.Unlock()

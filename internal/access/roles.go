@@ -3,15 +3,16 @@ package access
 import (
 	"slices"
 
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
 )
 
-// SeesIndicators reports whether a role has the indicators page: roles that oversee communities or lead one.
-func SeesIndicators(role procedure.Role) bool {
-	return slices.Contains(DistrictRoles, role) || isTopPost(role) || slices.Contains([]procedure.Role{
+// SeesIndicators reports whether a post has the indicators page: those that oversee communities or lead one.
+func SeesIndicators(post record.Post) bool {
+	return slices.Contains(DistrictRoles, post.Role) || isTopPost(post) || slices.Contains([]procedure.Role{
 		procedure.StreetOffice, procedure.StreetParty, procedure.StreetHead, procedure.CommunityDirector,
 		procedure.PartySecretary, procedure.UnitReader,
-	}, role)
+	}, post.Role)
 }
 
 // Operators are the roles that apply repairs to stuck cases.
@@ -42,9 +43,3 @@ var AlterationReviewers = []procedure.Role{procedure.Auditor, procedure.Supervis
 
 // Reviewers are the roles that approve the publication of a definition. The reviewer must not be its author.
 var Reviewers = []procedure.Role{procedure.Admin, procedure.Operator}
-
-// Heads are the roles responsible for a unit and its subtree.
-var Heads = []procedure.Role{
-	procedure.DepartmentHead, procedure.StreetOffice, procedure.StreetHead, procedure.GovernmentOffice,
-	procedure.JointMeeting, procedure.UnitReader,
-}

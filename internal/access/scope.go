@@ -132,7 +132,7 @@ func WidenGrant(g record.Grant, post record.Post, units map[string]record.Unit) 
 	if office, isMember := post.OfficeRole(units[post.Unit].Level); isMember {
 		g.Holders = append(g.Holders, holderOfPost(post).InRole(office))
 	}
-	if post.Role.ReadsOwnCasesOnly() && !isTopPost(post.Role) {
+	if post.Role.ReadsOwnCasesOnly() && !isTopPost(post) {
 		return g
 	}
 

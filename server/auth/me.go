@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/domain/personal"
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
@@ -73,7 +74,7 @@ func (s *Service) menuOf(who *access.Principal, unused []string) []string {
 	var merged []string
 	for _, in := range who.InEachPost() {
 		next := 0
-		for _, entry := range s.menuOfRole(in.Active.Role, in.District, unused) {
+		for _, entry := range s.menuOfPost(in.Active, in.District, unused) {
 			if !slices.Contains(merged, entry) {
 				merged = slices.Insert(merged, next, entry)
 			}
@@ -109,9 +110,10 @@ func (s *Service) addClerkEntries(ctx context.Context, menu []string) ([]string,
 	return menu, nil
 }
 
-func (s *Service) menuOfRole(role procedure.Role, district string, unused []string) []string {
+func (s *Service) menuOfPost(post record.Post, district string, unused []string) []string {
+	role := post.Role
 	menu := []string{"desk"}
-	if access.IsLeader(role) {
+	if access.IsLeader(post) {
 		menu = append(menu, "overview")
 	}
 
@@ -133,10 +135,10 @@ func (s *Service) menuOfRole(role procedure.Role, district string, unused []stri
 	if slices.Contains(access.Watchers, role) {
 		menu = append(menu, "ops")
 	}
-	if usesBurdenLedger(role) {
+	if usesBurdenLedger(post) {
 		menu = append(menu, "burden")
 	}
-	if access.SeesIndicators(role) {
+	if access.SeesIndicators(post) {
 		menu = append(menu, "indicators")
 	}
 	if slices.Contains(access.Designs.Roles, role) {
@@ -149,10 +151,10 @@ func (s *Service) menuOfRole(role procedure.Role, district string, unused []stri
 	return menu
 }
 
-// usesBurdenLedger reports whether a role leads or oversees units, assesses admissions, or answers for a community.
-func usesBurdenLedger(role procedure.Role) bool {
+// usesBurdenLedger reports whether a post leads or oversees units, assesses admissions, or answers for a community.
+func usesBurdenLedger(post record.Post) bool {
 	others := []procedure.Role{procedure.AdmissionMember, procedure.CommunityDirector, procedure.PartySecretary}
-	return access.IsLeader(role) || slices.Contains(others, role)
+	return access.IsLeader(post) || slices.Contains(others, post.Role)
 }
 
 // switchPost makes another of the user's posts the active post of the session.

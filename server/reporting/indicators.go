@@ -83,7 +83,7 @@ type ScoredIndicator struct {
 func (s *Service) resolveIndicatorQuery(
 	ctx context.Context, in IndicatorChoice,
 ) (indicators.Question, indicators.Sheet, error) {
-	who := access.From(ctx).Prefer(func(p record.Post) bool { return access.SeesIndicators(p.Role) })
+	who := access.From(ctx).Prefer(access.SeesIndicators)
 	units := who.Units()
 	q := indicators.Question{Unit: in.Unit, Now: s.Clock.Now()}
 	if q.Unit == "" {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"maps"
 	"slices"
+	"time"
 
 	"gorm.io/gorm"
 
@@ -117,23 +118,19 @@ func (r *Reader) Counts(ctx context.Context, s record.Scope, today string) (reco
 	err = r.db.Read(ctx).Raw("SELECT "+columns.SQL()+" FROM "+todo.SQL(), append(columns.Args(), todo.Args()...)...).
 		Row().
 		Scan(&c.Todo, &c.Today, &c.Yellow, &c.Red, &c.Overdue, &c.Started, &c.Done, &c.Copied)
-	if err == nil && c.Overdue > 0 {
-		c.OverdueOfOthers, err = r.countOverdueOfOthers(ctx, s)
-	}
 	return c, db.Wrap(err, "count for the desk")
 }
 
-// countOverdueOfOthers counts the tasks that Tasks lists in BoxOverdue with TaskFilter.Others.
-func (r *Reader) countOverdueOfOthers(ctx context.Context, s record.Scope) (int, error) {
-	overdue := overdueCondition(s)
-	q, err := r.limitToOthers(ctx, r.db.Read(ctx).Model(&taskRow{}).Where(overdue.SQL(), overdue.Args()...), s)
+// CountLateOfOthers counts the late cases that Tasks lists in BoxOverdue with TaskFilter.Others.
+func (r *Reader) CountLateOfOthers(ctx context.Context, s record.Scope, now time.Time) (int, error) {
+	q, err := r.limitToOverdue(ctx, r.db.Read(ctx).Model(&taskRow{}), s, record.TaskFilter{Others: true, Now: now})
 	if err != nil {
 		return 0, err
 	}
 
 	var n int64
 	err = q.Count(&n).Error
-	return int(n), err
+	return int(n), db.Wrap(err, "count the late cases of others")
 }
 
 // CountOptionalTasks returns how many of the tasks on a scope's list (待办) may be left unanswered.

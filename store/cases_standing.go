@@ -44,7 +44,7 @@ func (r *Reader) Standings(
 }
 
 // Positions lists the open tasks and waits of the open cases of a procedure that the scope sees, in no order. A task is
-// late if it has a red card, or was due before now.
+// late if it makes its case late.
 func (r *Reader) Positions(
 	ctx context.Context, s record.Scope, kind procedure.Kind, now time.Time,
 ) ([]record.Position, error) {
@@ -54,10 +54,11 @@ func (r *Reader) Positions(
 	}
 	var tasks, waits []record.Position
 
+	late := db.Where(r.isRunning("case_number")).And(isOverdueTask(now))
 	result := r.db.Read(ctx).Table("tasks").
 		Where("open = TRUE AND case_number IN (?)", open()).
-		Select("case_number AS number, ? AS stage, (card = 'red' OR due <= ?) AS late",
-			r.bodyMember("stage"), db.Micros(now)).
+		Select("case_number AS number, ? AS stage, (?) AS late",
+			r.bodyMember("stage"), gorm.Expr(late.SQL(), late.Args()...)).
 		Scan(&tasks)
 	if err := db.ErrorOf(result, "read the stages at which cases stand"); err != nil {
 		return nil, err

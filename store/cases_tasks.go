@@ -91,7 +91,7 @@ func (r *Reader) Tasks(ctx context.Context, s record.Scope, f record.TaskFilter)
 	if f.Due != "" { // a suspended task shows no card and no day
 		q = q.Where(r.isRunning("case_number"))
 	}
-	if f.Others {
+	if f.Others && f.Box != record.BoxOverdue {
 		if q, err = r.limitToOthers(ctx, q, s); err != nil {
 			return page, err
 		}
@@ -109,8 +109,7 @@ func (r *Reader) Tasks(ctx context.Context, s record.Scope, f record.TaskFilter)
 	case record.BoxDone:
 		q, err = r.limitToAnswered(q, s, f, o, limit)
 	case record.BoxOverdue:
-		c := overdueCondition(s)
-		q = q.Where(c.SQL(), c.Args()...)
+		q, err = r.limitToOverdue(ctx, q, s, f)
 	default:
 		q = visibility.LimitToScope(q, s, tasksTable, "case_number")
 	}
@@ -130,6 +129,27 @@ func (r *Reader) Tasks(ctx context.Context, s record.Scope, f record.TaskFilter)
 		r.fillGists(ctx, page.Items),
 		r.showPresentHolderNames(ctx, page.Items),
 	)
+}
+
+// limitToOverdue limits q to the tasks of BoxOverdue. With f.Others these are one task for each case that others make
+// late (他人超期): the one that was due first.
+func (r *Reader) limitToOverdue(
+	ctx context.Context, q *gorm.DB, s record.Scope, f record.TaskFilter,
+) (*gorm.DB, error) {
+	if !f.Others {
+		c := overdueCondition(s)
+		return q.Where(c.SQL(), c.Args()...), nil
+	}
+
+	late := r.lateTasks("id", f.Now)
+	seen := db.Where("id IN ("+late.SQL()+")", late.Args()...).And(visibility.To(s, tasksTable, "case_number"))
+	ofOthers, err := r.limitToOthers(ctx, r.db.Read(ctx).Table(tasksTable).Where(seen.SQL(), seen.Args()...), s)
+	if err != nil {
+		return nil, err
+	}
+
+	ranked := ofOthers.Select("id, row_number() OVER (PARTITION BY case_number ORDER BY due, id) AS place")
+	return q.Where("id IN (SELECT id FROM (?) AS ranked WHERE place = 1)", ranked), nil
 }
 
 // limitToOthers leaves out of q the tasks that are on the scope's own list (待办), those of suspended cases, and those

@@ -98,8 +98,6 @@ func testScopeKinds(t *testing.T, bundle storetest.Bundle) {
 
 		counts, err := bundle.Counts(ctx, s, day)
 		require.NoError(t, err)
-		ofOthers, err := bundle.Tasks(ctx, s, record.TaskFilter{Box: record.BoxOverdue, Others: true})
-		require.NoError(t, err)
 		require.Equal(t, record.Counts{
 			Todo:    len(got["todo"]),
 			Red:     counts.Red,
@@ -109,8 +107,6 @@ func testScopeKinds(t *testing.T, bundle storetest.Bundle) {
 			Started: len(got["mine"]),
 			Copied:  len(got["unread"]),
 			Overdue: len(got["overdue"]),
-
-			OverdueOfOthers: len(ofOthers.Items),
 		}, counts, "counts are those of the lists")
 
 		return got

@@ -162,6 +162,18 @@ func testLateWork(t *testing.T, b storetest.Bundle) {
 		slicex.Map(work, func(w record.LateWork) string { return w.Task }))
 	require.True(t, work[2].Due.Equal(inSeptember(10).End()), "a paused task has the deadline that it has missed")
 
+	want := []string{"late-twice", "late", "paused-late"}
+	positions, err := b.Positions(t.Context(), storetest.Everything, storetest.Kind, now)
+	require.NoError(t, err)
+	late := slicex.Filter(positions, func(p record.Position) bool { return p.Late })
+	require.ElementsMatch(t, append(want, "late-twice"),
+		slicex.Map(late, func(p record.Position) string { return p.Number }), "the diagram has no suspended case")
+
+	district := record.Scope{{Paths: []string{"/T/XW/"}}}
+	desk, err := b.Tasks(t.Context(), district, record.TaskFilter{Box: record.BoxOverdue, Others: true, Now: now})
+	require.NoError(t, err)
+	require.ElementsMatch(t, want, slicex.Map(desk.Items, func(task record.Task) string { return task.Case }))
+
 	spans, err := b.LateSpans(t.Context(), street, "", inSeptember(1), now)
 	require.NoError(t, err)
 	require.Len(t, spans, 5)

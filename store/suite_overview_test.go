@@ -271,16 +271,17 @@ func testOverviewOfTwoStreets(t *testing.T, b storetest.Bundle) {
 	require.Equal(t, []bool{false, true}, []bool{share.IsLate, share.IsLateElsewhere})
 	require.Equal(t, inA.Unit, share.Next.Holder.Unit)
 
-	for want, scope := range []record.Scope{streetA, below("/T/XW/XW-GV/"), streetB, below("/T/XW/")} {
-		desk, err := b.Counts(ctx, scope, "")
+	for i, scope := range []record.Scope{streetA, below("/T/XW/XW-GV/"), streetB, below("/T/XW/")} {
+		want := []int{0, 1, 1, 2}[i]
+		desk, err := b.CountLateOfOthers(ctx, scope, now)
 		require.NoError(t, err)
-		others, err := b.Tasks(ctx, scope, record.TaskFilter{Box: record.BoxOverdue, Others: true})
+		others, err := b.Tasks(ctx, scope, record.TaskFilter{Box: record.BoxOverdue, Others: true, Now: now})
 		require.NoError(t, err)
-		require.Equal(t, []int{want, want}, []int{desk.OverdueOfOthers, len(others.Items)}, scope)
+		require.Equal(t, []int{want, want}, []int{desk, len(others.Items)}, scope)
 
 		standings, err := b.Standings(ctx, scope, storetest.Kind, now)
 		require.NoError(t, err)
-		require.Equal(t, []int{0, 1, 1, 2}[want], standings[0].OwnRed, scope)
+		require.Equal(t, want, standings[0].OwnRed, scope)
 	}
 
 	paused, err := b.DueTasks(ctx, streetA, record.DueFilter{Now: now, Column: record.DuePaused})

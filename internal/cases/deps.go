@@ -168,6 +168,7 @@ type People interface {
 type Lists interface {
 	Cases(ctx context.Context, scope record.Scope, filter record.CaseFilter) (record.Page[record.Case], error)
 	Counts(ctx context.Context, scope record.Scope, today string) (record.Counts, error)
+	CountLateOfOthers(ctx context.Context, scope record.Scope, now time.Time) (int, error)
 	CountOptionalTasks(ctx context.Context, s record.Scope) (int, error)
 	// CheckCase returns a *damage.Error if something of a case cannot be read.
 	CheckCase(ctx context.Context, number string) error

@@ -13,6 +13,9 @@ import (
 // Counts returns the counters of a principal's workbench, including unread messages.
 func (s *Service) Counts(ctx context.Context, who *access.Principal) (record.Counts, error) {
 	c, err := s.Lists.Counts(ctx, who.Scope, s.Clock.Today())
+	if err == nil {
+		c.OverdueOfOthers, err = s.Lists.CountLateOfOthers(ctx, who.Scope, s.Clock.Now())
+	}
 	if err != nil {
 		return c, err
 	}

@@ -19,6 +19,7 @@ import (
 // send the case back.
 func (s *Service) Tasks(ctx context.Context, f record.TaskFilter) (*record.Page[TaskRow], error) {
 	who := access.From(ctx)
+	f.Now = s.Clock.Now()
 	page, err := s.Lists.Tasks(ctx, who.Scope, f)
 	if err != nil {
 		return nil, err

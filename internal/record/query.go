@@ -124,6 +124,7 @@ type TaskFilter struct {
 	Text   string
 	Kind   procedure.Kind // empty: of every procedure
 	Sort   string         // due (default), opened: the newest first; 已办 always begins with the last
+	Now    time.Time      // the moment at which Others finds the late cases for BoxOverdue, in case time
 	After  string
 	Limit  int
 }

@@ -163,6 +163,8 @@ func (r recount) desk() numbers {
 		for _, to := range c.unread {
 			n.addIf(r.holds(to), "copied")
 		}
+
+		isLateOfOthers := false
 		for _, t := range c.tasks {
 			isOwn := t.isOpen() && r.holds(t.holder)
 			n.addIf(isOwn, "todo")
@@ -170,9 +172,10 @@ func (r recount) desk() numbers {
 			n.addIf(isOwn && !c.isSuspended && t.card != "", t.card)
 			n.addIf(t.isOpen() && t.isOverdue(r.now) && r.sees(c), "overdue")
 			isFollowed := r.oversees(c, t.holder.Unit) || r.holds(c.filer)
-			n.addIf(t.isOpen() && r.columnOf(c, t) == "overdue" && isFollowed && !isOwn, "overdue_of_others")
+			isLateOfOthers = isLateOfOthers || (t.isOpen() && r.columnOf(c, t) == "overdue" && isFollowed && !isOwn)
 			n.addIf(t.answeredBy == r.User, "done")
 		}
+		n.addIf(isLateOfOthers, "overdue_of_others")
 	}
 	return n
 }

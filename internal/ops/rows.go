@@ -167,6 +167,8 @@ func reasonOf(i Incident, task record.Task) Reason {
 		return Reason(cmp.Or(i.Facts[factReason], string(i.Kind)))
 	case i.Facts[FactDuty] != "":
 		return LateDuty
+	case task.ID == "": // confidential or damaged, so nothing says whether it was read
+		return Reason(i.Kind)
 	case task.Suspended != nil:
 		return Suspended
 	case task.ReadAt != nil:

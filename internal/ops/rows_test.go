@@ -67,6 +67,13 @@ func TestRows_LatenessComesFromTheLateWorkAlone(t *testing.T) {
 	require.Equal(t, []Pile{{Key: "k/review", Step: "review", Cases: 2}, {Key: "k/pay", Step: "pay", Cases: 1}}, piles)
 }
 
+func TestRows_WithoutATaskTheIncidentGivesTheReason(t *testing.T) {
+	t.Parallel()
+	rows := Standstill{Incidents: []Incident{{Kind: Overdue, State: Open}}}.Rows()
+	require.Len(t, rows, 1)
+	require.Equal(t, "超期未办", rows[0].ReasonTitle)
+}
+
 func TestRow_LastRemedy(t *testing.T) {
 	t.Parallel()
 	at := func(hour int) time.Time { return time.Date(2026, time.September, 17, hour, 0, 0, 0, calendar.Zone) }

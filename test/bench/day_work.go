@@ -234,7 +234,7 @@ func (d *desk) browseOnce(ctx context.Context) error {
 	paths := append(searching("/cases?", matters[rand.IntN(len(matters))]), "/cases", "/cases?sort=changed",
 		"/tasks?box=done", "/copies", "/me/messages")
 	if strings.HasSuffix(d.Login, "street-head") {
-		paths = []string{"/overview"}
+		paths = []string{"/briefing"}
 	}
 	return d.Get(ctx, paths[rand.IntN(len(paths))], nil)
 }

@@ -59,7 +59,7 @@ var (
 			searching("/tasks?box=done&", "防汛", "2026-177", "没有这样的")),
 	}
 	leaderPages = []page{
-		{"overview", []string{"/overview", "/overview?area=DJ-01"}},
+		{"overview", []string{"/briefing?period=month", "/briefing?period=year", "/briefing?area=DJ-01"}},
 		{
 			"overview: lists",
 			[]string{

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -18,14 +19,17 @@ import (
 // requestsInRound is how often each server answers each page in a round.
 const requestsInRound = 20
 
-// leaderView is a page of the figure overview, with its reader.
-type leaderView struct{ title, login, path string }
+// leaderView is a page of the figure overview, with its reader. formerPath is what the same page asks of a release, if
+// that differs.
+type leaderView struct{ title, login, path, formerPath string }
 
 func leaderViews() []leaderView {
 	const district, street = "dj-b3.supervision", "dj-01.street-head"
 	return []leaderView{
-		{title: "总览, district", login: district, path: "/overview"},
-		{title: "总览, street", login: street, path: "/overview"},
+		{title: "总览, district", login: district, path: "/briefing?period=month", formerPath: "/overview"},
+		{title: "总览, street", login: street, path: "/briefing?period=month", formerPath: "/overview"},
+		{title: "总览 of the year, district", login: district, path: "/briefing?period=year", formerPath: "/overview"},
+		{title: "总览 of the year, street", login: street, path: "/briefing?period=year", formerPath: "/overview"},
 		{title: "效能报表, district", login: district, path: "/reports/performance"},
 		{title: "效能报表, street", login: street, path: "/reports/performance"},
 	}
@@ -169,7 +173,8 @@ func (b *bench) compareServers(ctx context.Context, bases []string) error {
 // readInTurns asks the servers for the page in turn, one request at a time.
 func (v leaderView) readInTurns(ctx context.Context, bases []string) (done []pace, ratios string, err error) {
 	var sides []func(first, n int) (pace, error)
-	for _, base := range bases {
+	paths := []string{v.path, cmp.Or(v.formerPath, v.path)}
+	for i, base := range bases {
 		u, err := signIn(ctx, base, v.login)
 		if err != nil {
 			return nil, "", err
@@ -178,7 +183,7 @@ func (v leaderView) readInTurns(ctx context.Context, bases []string) (done []pac
 
 		sides = append(sides, func(_, n int) (pace, error) {
 			return timed(ctx, 1, n, func(ctx context.Context, _, _ int) error {
-				r, err := u.Send(ctx, apiclient.Request{Method: http.MethodGet, Path: v.path})
+				r, err := u.Send(ctx, apiclient.Request{Method: http.MethodGet, Path: paths[i]})
 				if err != nil {
 					return err
 				}

@@ -1,5 +1,6 @@
-import { Alert, Modal, Radio } from "antd";
+import { Alert, Modal, Radio, Select } from "antd";
 import { useState } from "react";
+import { useProcedure } from "../../api/procedures";
 import type { BatchOrder, Remedy } from "../../api/types";
 import { Loaded } from "../../components/Loaded";
 import { ReasonForm } from "../../components/ReasonForm";
@@ -45,10 +46,13 @@ function Order(props: { source?: Source; offers: Remedy[]; only?: Remedy; onMade
   const make = useCreateBatch();
   const [remedy, setRemedy] = useState(only);
   const [input, setInput] = useState<Filled>({ reason: (only && defaultReasons[only.remedy]) ?? "" });
+  const [stage, setStage] = useState<string>();
+  const kind = source?.cases?.kind;
   const send = async () => {
     const { target, days } = input;
     const batch = await make.mutateAsync({
       ...source,
+      ...(stage && { cases: { ...source?.cases, stage } }),
       remedy: remedy?.remedy as BatchOrder["remedy"],
       reason: input.reason.trim(),
       ...(target && { target }),
@@ -69,6 +73,7 @@ function Order(props: { source?: Source; offers: Remedy[]; only?: Remedy; onMade
       onSend={send}
       note={<span className="muted">预览不改动办件，确认后方才执行。</span>}
     >
+      {kind && <StageSelect kind={kind} value={stage} onChange={setStage} />}
       {!only && (
         <Radio.Group
           aria-label="处置方式"
@@ -86,5 +91,22 @@ function Order(props: { source?: Source; offers: Remedy[]; only?: Remedy; onMade
       )}
       {remedy && <ActionFields key={remedy.remedy} needs={remedy.needs} value={input} onChange={setInput} />}
     </ReasonForm>
+  );
+}
+
+/** Narrows a batch to one stage of a procedure. */
+function StageSelect({ kind, value, onChange }: { kind: string; value?: string; onChange: (stage?: string) => void }) {
+  const procedure = useProcedure(kind);
+  return (
+    <Select
+      aria-label="环节"
+      allowClear
+      placeholder="全部环节"
+      value={value}
+      onChange={onChange}
+      loading={procedure.isPending}
+      style={{ width: 240 }}
+      options={procedure.data?.stages.map((s) => ({ value: s.name, label: s.title }))}
+    />
   );
 }

@@ -38,11 +38,10 @@ export type Source = Pick<BatchOrder, "rows" | "cases" | "incidents">;
 
 /** For each filter of the list of cases, whether a batch can select by a value of it. */
 const selectable: Record<string, (value: string) => boolean> = {
-  kind: (value) => !value.includes(","),
+  kind: () => true,
   state: (value) => value === "running" || value === "executing",
   card: (value) => value === "yellow" || value === "red",
   unit: () => true,
-  stage: () => true,
   text: () => true,
 };
 

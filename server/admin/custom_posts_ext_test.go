@@ -127,7 +127,8 @@ func TestWhoReadsTheCasesOfACommunity(t *testing.T) {
 			task, reader := w.Awaits(consent.Scheme), w.As("clerk")
 			require.Equal(t, c.reads,
 				strings.Contains(reader.Do(http.MethodGet, "/cases", nil).Body.String(), servertest.PollNumber))
-			require.Contains(t, servertest.Read[auth.Me](t, reader.Do(http.MethodGet, "/session", nil)).Menu, "stats")
+			me := servertest.Read[auth.Me](t, reader.Do(http.MethodGet, "/session", nil))
+			require.Contains(t, me.Menu, "overview")
 			answer := reader.Do(http.MethodPost, "/tasks/"+task+"/actions", map[string]any{
 				"action": "answer",
 				"answer": consent.Scheme.Options[0].Answer,

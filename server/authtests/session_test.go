@@ -34,7 +34,7 @@ func TestLoginAndLogout(t *testing.T) {
 	servertest.RefusedWith(t, stale.Do(http.MethodGet, "/session", nil), 401, "auth.signed_out")
 
 	me := servertest.Read[auth.Me](t, c.Do(http.MethodGet, "/session", nil))
-	require.Equal(t, []string{"desk", "launch", "cases", "lists", "notices", "deadlines", "registers"}, me.Menu)
+	require.Equal(t, []string{"desk", "launch", "cases", "lists", "notices", "registers"}, me.Menu)
 	kept := c.Cookie
 	_, token, _ := strings.Cut(kept, "=")
 	require.Equal(t, 1, w.Number(countOpenSessions))

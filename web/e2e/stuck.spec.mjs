@@ -118,7 +118,7 @@ describe("four kinds of standstill, one visit", () => {
       await mend(page, title.gone, { says: "引擎显示已被强制结束", remedy: "校正", outcome: "已处置 1 件" });
 
       await fault("record", false, writes); // the disk is there again, and the engine may find that out before the operator
-      const outcome = /已处置 1 件|(无需重试|均未处置成功)；(原因|该问题)/;
+      const outcome = /已处置 1 件|(无需重试|均未处置成功)；(原因|该卡点)/;
       await mend(page, title.writes, { says: /「写入记录」第 \d+ 次重试仍失败/, remedy: "立即重试", outcome });
 
       // What a machine did has to be quiet for a while before it is over: the demonstration's time moves on.

@@ -145,7 +145,7 @@ func TestSweep_DetectorFails(t *testing.T) {
 			require.Empty(t, l.failedRuns)
 			require.Equal(t, 3, l.completedRuns)
 			require.Equal(t, standstill.Open, during[standstill.Sweeping].State)
-			require.Equal(t, "「超期未办」的检测未能完成，该类问题的状态暂无法更新。", during[standstill.Sweeping].Sentence.Text)
+			require.Equal(t, "「超期未办」的检测未能完成，该类卡点的状态暂无法更新。", during[standstill.Sweeping].Sentence.Text)
 			require.Equal(t, standstill.Open, during[standstill.Overdue].State, "nothing new is known of it")
 			require.Equal(t, standstill.Open, during[standstill.Silent].State, "the other has looked")
 			require.Equal(t, standstill.Resolved, l.list(t)[standstill.Sweeping].State,

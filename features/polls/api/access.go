@@ -92,7 +92,7 @@ func (m loadedPoll) refuseWithoutRole(roles []procedure.Role) error {
 	}
 	return procedure.Errorf(procedure.Forbidden, "poll.forbidden",
 		"此操作仅限本次表决的经办人，以及组织单位或所在街道的以下岗位办理：%s。请联系%s。",
-		strings.Join(titles, "、"), m.kase.UnitName+m.kase.InitiatorRole.Title())
+		strings.Join(titles, "、"), procedure.Holder{UnitName: m.kase.UnitName, Role: m.kase.InitiatorRole}.Post())
 }
 
 // loadForClericalWork loads a poll, and refuses a caller who is neither its organiser nor a clerk.

@@ -20,7 +20,7 @@ func TestRemindersTell(t *testing.T) {
 	w := pollstest.VoteWorld(t)
 	n := "/polls/" + servertest.PollNumber + "/reminders"
 	r := servertest.Read[pollapi.Reminder](t, w.As("director").Do(http.MethodPost, n, `{"building":"1"}`))
-	require.Equal(t, []string{"槐荫社区社区主任"}, r.Told)
+	require.Equal(t, []string{"槐荫社区的社区主任"}, r.Told)
 	require.Equal(t, 1, w.Rows("outbox WHERE source LIKE 'vote.%'"))
 
 	var m notify.Message

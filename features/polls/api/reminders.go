@@ -87,9 +87,9 @@ func (h *Handlers) notifyVisitors(ctx context.Context, m loadedPoll, building st
 			if p.Unit != m.poll.Unit || !slices.Contains(visitorRoles, p.Role) {
 				continue
 			}
-			if name := p.UnitName + p.Role.Title(); !slices.Contains(told, name) {
+			base.To = procedure.Holder{Unit: p.Unit, UnitName: p.UnitName, Role: p.Role, RoleName: p.Role.Title()}
+			if name := base.To.Post(); !slices.Contains(told, name) {
 				told = append(told, name)
-				base.To = procedure.Holder{Unit: p.Unit, UnitName: p.UnitName, Role: p.Role, RoleName: p.Role.Title()}
 				list = append(list, base)
 			}
 		}

@@ -90,7 +90,7 @@ function IncidentActionForm({ what, incident, onDone }: { what: What; incident: 
         </div>
       )}
       {what === "resolve" && (
-        <p className="muted">关闭后，即使原因未消除也不再提醒。该问题影响更多办件或消除后再次出现时，将恢复提醒。</p>
+        <p className="muted">关闭后，即使原因未消除也不再提醒。该卡点影响更多办件或消除后再次出现时，将恢复提醒。</p>
       )}
     </ReasonForm>
   );

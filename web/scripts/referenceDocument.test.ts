@@ -33,7 +33,7 @@ it("chooses no value in any JSON body that lacks a written example", () => {
 
 it("opens on about twenty operations", () => {
   expect(api.tags[0].name).toBe("Essentials");
-  expect(operations.filter((operation) => operation.tags.includes("Essentials"))).toHaveLength(21);
+  expect(operations.filter((operation) => operation.tags?.includes("Essentials"))).toHaveLength(21);
 });
 
 it("keeps the written examples", () => {

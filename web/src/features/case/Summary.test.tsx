@@ -3,7 +3,8 @@ import { renderToStaticMarkup } from "react-dom/server";
 import { MemoryRouter } from "react-router";
 import { expect, it } from "vitest";
 import { keys } from "../../api/keys";
-import type { CaseDetail, Task } from "../../api/types";
+import type { CaseDetail, Me, Task } from "../../api/types";
+import { MeContext } from "../../app/session";
 import { Abridged } from "../../components/Abridged";
 import { CaseFiles } from "../act/TaskContext";
 import { useCaseGraph, useForecast } from "../flow/api";
@@ -40,7 +41,9 @@ function draw(abridged: boolean) {
   const html = renderToStaticMarkup(
     <QueryClientProvider client={client}>
       <MemoryRouter>
-        <Summary detail={detail} />
+        <MeContext value={{} as Me}>
+          <Summary detail={detail} />
+        </MeContext>
         <FormDetails detail={detail} unfolded />
         <RecentHistory detail={detail} />
         <CaseFiles detail={detail} task={tasks[3]} />

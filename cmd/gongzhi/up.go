@@ -103,7 +103,7 @@ func (u *up) run(command *cobra.Command) error {
 	if u.log != "" {
 		file, err := openLogForAppend(u.log)
 		if err != nil {
-			return fmt.Errorf("--log：%w", err)
+			return fmt.Errorf("无法写入日志：%w", err)
 		}
 		defer file.Close()
 		logTo = file

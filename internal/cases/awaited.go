@@ -49,7 +49,7 @@ func (s *Service) Awaited(ctx context.Context, tasks []record.Task) (map[string]
 	}
 
 	reminded, err := s.loadRemindedTasks(ctx, tasks)
-	if err != nil {
+	if len(reminded) == 0 {
 		return nil, err
 	}
 	cal, err := s.Reader.Calendar(ctx, "")

@@ -48,12 +48,13 @@ func (loaded Loaded) describeAwaiting(waits []record.Wait) Awaiting {
 	return a
 }
 
-// rankAwaited orders tasks for the head: late ones, the user's own, the others, and last those that wait for another.
+// rankAwaited orders tasks for the head: late ones and those of other systems, the user's own, the others, and last
+// those that wait for another.
 func (loaded Loaded) rankAwaited(t record.Task) int {
 	switch {
 	case t.State == record.TaskBlocked:
 		return 3
-	case t.Card == procedure.CardRed:
+	case t.Card == procedure.CardRed, t.Holder.Role == procedure.Service:
 		return 0
 	case loaded.holdsTask(t):
 		return 1

@@ -57,6 +57,15 @@ func (l taskLists) Tasks(context.Context, record.Scope, record.TaskFilter) (reco
 
 func (taskLists) FillExpected(context.Context, []record.Task) error { return nil }
 
+// CasesNumbered finds no case, so that no row says who is awaited.
+func (taskLists) CasesNumbered(context.Context, []string) (map[string]record.Case, error) {
+	return nil, nil
+}
+
+func (taskLists) TaskDeadlines(context.Context, []record.Task) ([]record.Deadline, error) {
+	return nil, nil
+}
+
 func (l taskLists) Filers(_ context.Context, numbers []string) (map[string]procedure.Actor, error) {
 	filers := map[string]procedure.Actor{}
 	for _, number := range numbers {

@@ -39,6 +39,8 @@ var narrowed = []string{
 	"opsapi.BatchIncidents.State",
 	"opsapi.BatchOrder.Remedy",
 	"opsapi.CaseRemedyOrder.Remedy",
+	"opsapi.MonitorRow.State",
+	"opsapi.monitorInput.State",
 	"record.CustomPost.Level",
 	"admin.CustomPostView.ProposedLevels",
 	"flow.Who.Leader",

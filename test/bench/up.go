@@ -158,7 +158,8 @@ var announced = regexp.MustCompile(`http://127\.0\.0\.1:\d+`)
 
 // startProgram starts gongzhi up on a folder and returns when it is ready, with the time that took.
 func startProgram(ctx context.Context, binary, dir string) (*program, time.Duration, error) {
-	return launch(ctx, exec.CommandContext(ctx, binary, "up", "--demo", "--data", dir, "--listen", "127.0.0.1:0"))
+	args := []string{"up", "--demo", "--data", dir, "--listen", "127.0.0.1:0", "--log", "/dev/stderr"}
+	return launch(ctx, exec.CommandContext(ctx, binary, args...))
 }
 
 // launch starts a program that says a line when it works, with its address if it has one.

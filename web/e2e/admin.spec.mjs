@@ -139,7 +139,7 @@ describe("administration", () => {
       const entry = page.locator(".audit-entry", { hasText: "停用账号" }).first();
       await entry.getByText("在用").waitFor();
       await entry.getByText("区数据局·系统管理 · 来源地址 127.0.0.1").waitFor();
-      await page.getByRole("button", { name: /^校\s*验$/ }).click();
+      await page.getByRole("button", { name: "检查记录是否被改动" }).click();
       await page.getByText(/条记录完整，未被改动/).waitFor();
       await shot(page, `deeds-${size}`);
     });

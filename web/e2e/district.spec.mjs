@@ -7,6 +7,7 @@ import { describe, it } from "node:test";
 import { setTimeout as pause } from "node:timers/promises";
 import { seen } from "./access.mjs";
 import { artifacts, enter, find, go, program, serving, sizes, told } from "./browser.mjs";
+import { pressHead } from "./case.mjs";
 import { Play } from "./play.mjs";
 
 let play;
@@ -94,7 +95,7 @@ describe("a district at work", () => {
     await go(page, `/cases/${number}?tab=deadlines`);
     await page.locator(".time-row", { hasText: "曾暂停" }).locator(".time-pause").waitFor();
     await seen(page, "district-time");
-    await page.getByRole("link", { name: "打印审批表" }).click();
+    await pressHead(page, "打印审批表");
     await page.getByRole("checkbox", { name: "附期限表" }).click();
     const paper = page.locator(".doc");
     await paper.getByRole("row", { name: /^审批时限/ }).waitFor();
@@ -274,7 +275,7 @@ describe("a district at work", () => {
 
   visit("says how long a roll is kept, and lets the auditor hold it", async (page, wide) => {
     await enter(page, "audit.dou", `/polls/${numberOf(wide ? "雨污分流" : "充电棚")}?tab=roll`);
-    await page.getByText("联系电话：办结后保存 1 年。").waitFor();
+    await page.getByText(wide ? /^联系电话：保存至/ : "联系电话：办结后保存 1 年。").waitFor();
     await page.getByRole("button", { name: "暂缓删除…" }).click();
     await page.locator("#retention-why").fill("业主起诉，尚未判决。");
     await page.getByRole("button", { name: "暂缓删除", exact: true }).click();

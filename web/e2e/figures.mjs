@@ -200,7 +200,7 @@ try {
   console.log(`== console: first load at ${line}, the commonest ways, a full desk`);
   await message(true);
   await message(false);
-  await firstLoad("/login", 350);
+  await firstLoad("/login?password", 350);
   await firstLoad("/v", 120);
   for (let n = 0; n < 12; n++) {
     await play.file();

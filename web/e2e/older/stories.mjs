@@ -11,6 +11,9 @@ async function signIn(tab, login, path, size) {
     await window.fetch("/api/v1/session", { method: "DELETE" });
   });
   await tab.open(path, size);
+  if (size !== "phone") {
+    await tab.click("a", "密码登录"); // a task's page for the phone has the form at once
+  }
   await tab.fill("input[autocomplete=username]", login);
   await tab.fill("input[type=password]", demoPassword);
   await tab.click("button[type=submit]", "登录");

@@ -109,7 +109,7 @@ describe("联席会议", () => {
     at.visit("phone", async (page) => {
       const hand = counting();
       await enter(page, "lxh.zhao");
-      const duty = page.getByRole("link", { name: /联席会议的审定结果/ }).first();
+      const duty = page.getByRole("button", { name: /去办理.*联席会议的审定结果/ });
       await duty.waitFor();
       assert.equal(await page.getByText(titles[0]).count(), 0);
       await hand.click(duty);

@@ -199,7 +199,7 @@ tags:
     paths: [/service-accounts, /connections, /events, /stream, /openapi.json]
   - name: Reports
     description: Deadlines, statistics, registers and open data. 统计和台账
-    paths: [/briefing, /board, /overview, /reports, /indicators, /registers, /views, /open-data]
+    paths: [/briefing, /briefing.docx, /board, /overview, /reports, /indicators, /registers, /views, /open-data]
   - name: Rules
     description: A district's periods and limits, its calendar, and its lists of community work. 规则、日历和清单
     paths: [/rules, /calendars, /lists]

@@ -41,7 +41,7 @@ func TestReadsNeedNoWrite(t *testing.T) {
 			v.After(time.Minute)
 			storetest.RefuseWrites(t, v.Store)
 			want := cmp.Or(s.status, http.StatusOK)
-			isExport := strings.HasSuffix(r.Path, "xlsx")
+			isExport := strings.HasSuffix(r.Path, "xlsx") || r.ID == "briefingFile"
 			if isExport || slices.Contains(auditedReads, r.ID) || slices.Contains(lockingReads, r.ID) {
 				want = http.StatusServiceUnavailable
 			}

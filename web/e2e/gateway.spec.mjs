@@ -62,15 +62,18 @@ async function open(page, path, ready = "h1") {
   await linksStay(page);
 }
 
+/** The button of the user's menu, which a phone has in its bottom bar. */
+const userMenu = (within) => within.locator(".who:visible, button.entry[aria-label^=更多]:visible");
+
 async function signIn(within, login) {
   await (await accountField(within)).fill(login);
   await within.getByLabel("密码", { exact: true }).fill(demoPassword);
   await button(within, "登录").click();
-  await within.locator(".who").waitFor();
+  await userMenu(within).waitFor();
 }
 
 async function fromMenu(page, name) {
-  await page.locator(".who").click();
+  await userMenu(page).click();
   await page.getByRole("menuitem", { name }).click();
 }
 

@@ -75,4 +75,5 @@ picture("setup", "admin.shui", "/admin/setup?step=procedures", "开通事项并�
 picture("define", "admin.shui", copyTemplate, "检查通过", (page) =>
   page.getByRole("tab", { name: "办理步骤" }).click(),
 );
+picture("overview", "dc.hua", "/overview", "当前超期");
 picture("ops", "ops.bai", "/ops", "账号已停用");

@@ -233,7 +233,7 @@ func (s *incidentStory) removeFaults() error {
 	}
 
 	var on []struct{ Fault, Case string }
-	errs := []error{c.Get(ctx, "/demo/faults", &on), s.setAccountEnabled(disabledLogin, true)}
+	errs := []error{c.Get(ctx, "/demo/faults", &on), s.setLeadersEnabled(true)}
 	for _, f := range on {
 		errs = append(errs, s.setFault(f.Fault, f.Case, false))
 	}

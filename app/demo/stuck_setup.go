@@ -243,7 +243,8 @@ func (s *incidentStory) advanceUntilFailing(number string) error {
 	return fmt.Errorf("%s 的提醒没有到期", number)
 }
 
-// makeUnmanned causes a task that nobody can answer, by disabling the account of a post's only holder.
+// makeUnmanned causes a task that nobody can answer, by disabling the accounts of its holder and of the head who
+// would stand in.
 func (s *incidentStory) makeUnmanned() error {
 	number, err := s.fileApplication("岗位空缺", "0201")
 	if err != nil {
@@ -252,26 +253,31 @@ func (s *incidentStory) makeUnmanned() error {
 	if err := s.answer("office.qian", "formal-review", procedure.Accept, ""); err != nil {
 		return err
 	}
-	if _, err := s.waitForTask(disabledLogin, "community-hearing"); err != nil {
+	if _, err := s.waitForTask("sq0201.xie", "community-hearing"); err != nil {
 		return err
 	}
-	if err := s.setAccountEnabled(disabledLogin, false); err != nil {
+	if err := s.setLeadersEnabled(false); err != nil {
 		return err
 	}
 
-	s.logf("%s 等潮声社区的意见，社区主任的账号停用了", number)
+	s.logf("%s 等潮声社区的意见，社区主任和书记的账号都停用了", number)
 	s.registerExpectedIncident("unmanned", number, func(t *stagedIncident) error {
 		return s.applyRepair(t, map[string]any{
 			"remedy": "reassign",
 			"reason": "主任离任",
-			"target": map[string]any{"unit": "0201", "user": "sq0201.pei"},
+			"target": map[string]any{"unit": "0201", "user": "sq0201.luo"},
 		})
 	})
 	return nil
 }
 
-// disabledLogin is the account that makeUnmanned disables.
-const disabledLogin = "sq0201.xie"
+// setLeadersEnabled switches the accounts that makeUnmanned disables. The head goes first, so that he gets no task.
+func (s *incidentStory) setLeadersEnabled(enabled bool) error {
+	if err := s.setAccountEnabled("sq0201.pei", enabled); err != nil {
+		return err
+	}
+	return s.setAccountEnabled("sq0201.xie", enabled)
+}
 
 // makeRepeatedReturns causes an incident by having an application returned three times to the same stage.
 func (s *incidentStory) makeRepeatedReturns() error {

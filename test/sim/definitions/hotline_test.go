@@ -122,11 +122,12 @@ func TestAHotlinesDeadlineCountsIfItIsEarlier(t *testing.T) {
 		}
 
 		c, dispatcher := file(today.AddDays(2)), sim.AppointOnly(w, w.UnitsFor(procedure.Hotline)[0], procedure.Hotline)
+		worker := sim.AppointOnly(w, community, procedure.GridWorker)
 		urgent := sim.Object{"topic": "井盖缺失等安全隐患", "community": community}
 		sim.Act(dispatcher, c.OpenTasks()[0].ID, sim.Object{"action": "answer", "answer": "sort", "form": urgent}).
 			Must()
 		require.Equal(t, today.AddDays(1), lastDay(c))
-		sim.Act(sim.AppointOnly(w, community, procedure.GridWorker), c.OpenTasks()[0].ID, sim.Object{
+		sim.Act(worker, c.OpenTasks()[0].ID, sim.Object{
 			"action":  "answer",
 			"answer":  "revise",
 			"opinion": "不急",

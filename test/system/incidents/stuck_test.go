@@ -39,21 +39,24 @@ func TestStuckWorkIsFoundAndMended(t *testing.T) {
 	require.True(t, r.Mended, "%+v", r)
 	require.Empty(t, w.Stuck(t, ""))
 
-	// Nobody can act: the only holder of a post leaves it. Whoever is given the task can.
+	// Nobody can act: the only holder of a post leaves it, and so has the head. Whoever is given the task can.
 	w.Answer(t, "office.qian", number, "formal-review", procedure.Accept, "")
 	w.Answer(t, "jd01.jin", number, "street-hearing", procedure.Agree, "")
 	hearing := w.Task(t, number, "community-hearing", "sq0101.tao")
 	var people []admin.Person
 	w.As(t, "admin.shui").Get(t, "/units/0101/people", &people)
-	n := slices.IndexFunc(people, func(u admin.Person) bool { return u.User == "sq0101.tao" })
-	require.GreaterOrEqual(t, n, 0)
-	gone := w.As(t, "admin.shui").Do(t, request{Method: "DELETE", Path: "/posts/" + people[n].Posts[0].ID})
-	require.Less(t, gone.Status, 300, "%s", gone)
+	for _, login := range []string{"sq0101.jing", "sq0101.tao"} {
+		n := slices.IndexFunc(people, func(u admin.Person) bool { return u.User == login })
+		require.GreaterOrEqual(t, n, 0)
+		gone := w.As(t, "admin.shui").Do(t, request{Method: "DELETE", Path: "/posts/" + people[n].Posts[0].ID})
+		require.Less(t, gone.Status, 300, "%s", gone)
+	}
 	empty := w.OnlyIncident(t, ops.Unmanned)
 	require.Contains(t, empty.Sentence.Text, "无人可办")
-	r = w.Remedy(t, empty, map[string]any{"remedy": "reassign", "target": systemtest.Recipient("sq0101.jing", "0101")})
+	target := systemtest.Recipient("sq0101.zhong", "0101")
+	r = w.Remedy(t, empty, map[string]any{"remedy": "reassign", "target": target})
 	require.True(t, r.Mended, "%+v", r)
-	require.Equal(t, "sq0101.jing", w.TaskByID(t, number, hearing.ID).Holder.User)
+	require.Equal(t, "sq0101.zhong", w.TaskByID(t, number, hearing.ID).Holder.User)
 
 	// Engine and record disagree: the row that the pages read is lost. The record itself is whole.
 	before := w.Look(t, number)

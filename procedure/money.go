@@ -40,7 +40,7 @@ type Payout struct {
 type PeriodRun struct {
 	Periods
 	Times int
-	From  string // the date field from which the periods count; empty: they count from the day on which they are reached
+	From  string // the date field from which the periods count; empty: from the day on which they are reached
 	Wait  string // the Waiting.What of the waits for their ends
 }
 

@@ -145,10 +145,10 @@ const waitsOfCases = " FROM waits JOIN cases AS filed ON filed.number = waits.ca
 // awaitedWork returns the open cases of a table, once for each open task. A case without one belongs to the unit that
 // filed it.
 func awaitedWork(cause record.Focus, table string) db.Condition {
-	return db.Where("SELECT '" + string(cause) + `' AS cause, cases.number AS case_number,
-		coalesce(waiting.holder_unit, cases.unit) AS unit, cases.next_due AS due FROM ` + table + `
+	return db.Where(`SELECT CAST(? AS TEXT) AS cause, cases.number AS case_number,
+		coalesce(waiting.holder_unit, cases.unit) AS unit, cases.next_due AS due FROM `+table+`
 		LEFT JOIN tasks AS waiting ON waiting.case_number = cases.number AND waiting.open = TRUE
-		WHERE cases.open = TRUE`)
+		WHERE cases.open = TRUE`, string(cause))
 }
 
 // workInIncidents returns the cases of the live incidents of some kinds. An incident about a task belongs to the task's

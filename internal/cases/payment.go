@@ -88,7 +88,8 @@ func (s *Service) describePayment(
 		if t.Stage != name || t.Set != set || !t.Unfinished() {
 			continue
 		}
-		if open = t; loaded.holdsTask(t) {
+		open = t
+		if loaded.holdsTask(t) {
 			payer = loaded.actorForTask(t)
 		}
 	}

@@ -66,7 +66,8 @@ func (paid Paid) ListArrears(events []procedure.Event) (all []procedure.Arrear) 
 		}
 
 		listed := slicex.Filter(standard.Arrears, func(a procedure.Arrear) bool { return a.Payment == paid.Seq })
-		if all = append(all, listed...); len(listed) > 0 {
+		if len(listed) > 0 {
+			all = append(all, listed...)
 			continue
 		}
 

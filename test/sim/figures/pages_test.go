@@ -167,7 +167,10 @@ func (s shownPage) collect(path string, value any) {
 	case []any:
 		for _, item := range value {
 			row, _ := item.(map[string]any)
-			key := textOf(row, "unit", "stage", "kind", "segment", "month", "column", "court", "how", "focus", "day")
+			key := textOf(row, "unit", "stage", "kind", "segment", "month", "column", "court", "how", "focus")
+			if path == "backlog" {
+				key = textOf(row, "day")
+			}
 			s.collect(fmt.Sprintf("%s[%s]", path, key), item)
 		}
 	}

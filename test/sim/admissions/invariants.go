@@ -303,8 +303,12 @@ func (a *admissionAudit) followSupplement(e cases.EventView) {
 func (a *admissionAudit) checkEmergencyEntry() {
 	a.ordered = a.form
 	for _, community := range a.form.Communities {
-		told := slices.ContainsFunc(a.copies,
-			procedure.Holder{Unit: community, Role: procedure.CommunityDirector}.IsSame)
+		isTold := func(role procedure.Role) bool {
+			return slices.ContainsFunc(a.copies, procedure.Holder{Unit: community, Role: role}.IsSame)
+		}
+
+		// The secretary gets the copy for a vacant post.
+		told := isTold(procedure.CommunityDirector) || (a.form.Urgent && isTold(procedure.PartySecretary))
 		if told != a.form.Urgent {
 			a.Failf("emergency", "urgent: %t; %s is told before the review: %t", a.form.Urgent, community, told)
 		}

@@ -20,7 +20,7 @@ import (
 // Export is what a session may export of a case.
 type Export struct {
 	Case    record.Case
-	Private []string // the form's private fields, and the withheld choices in its tables
+	Private []string // the form's private fields, and the withheld choices in its tables, also as table.column
 	// Omitted are the titles of the fields that the archive leaves out, together with all hashes.
 	Omitted []string
 	hidden  []string
@@ -94,7 +94,7 @@ func (s *Service) Exportable(ctx context.Context, number string) (Export, error)
 	x.Private = slices.Sorted(maps.Keys(private))
 	for _, withheld := range loaded.proc.Withheld.Names {
 		if withheld.IsChoice {
-			x.Private = append(x.Private, withheld.Column)
+			x.Private = append(x.Private, withheld.Column, withheld.Table+"."+withheld.Column)
 		}
 	}
 	return x, err

@@ -28,7 +28,7 @@ const (
 	People  = "人员.txt"   // names and logins of those who have acted, one a line
 	Private = "保密栏目.txt" // names of the form's private fields, one a line; absent if it has none
 	// Sensitive has the names of those whom the case concerns or a roll lists, and the lines of private opinions, for
-	// BlackOut. It is absent if there are none.
+	// BlackOut. It is absent if there are none and the form has no private fields.
 	Sensitive = "保密内容.txt"
 
 	proofFile = "证明.json"
@@ -106,10 +106,8 @@ func Sign(
 		Attachments: attachments,
 		proof:       proof{Key: key, Files: map[string]node{}},
 	}
-	private := strings.Fields(string(texts[Private]))
-	for name, content := range texts {
-		a.Texts[name] = padPrivateValues(content, private)
-	}
+	maps.Copy(a.Texts, texts)
+	a.padTexts()
 
 	text, total := Format+"\n"+about+"\n", int64(0)
 	for _, name := range a.names() {

@@ -26,7 +26,7 @@ func (a *Archive) BlackOut(words, keep []string) error {
 		}
 	}
 
-	patterns := []*regexp.Regexp{hashes}
+	patterns := []*regexp.Regexp{hashes, padding}
 	people := strings.Split(string(a.Texts[People]), "\n")
 	for _, person := range people {
 		if name, _, qualified := strings.Cut(person, "（"); qualified { // a namesake: others mention the name alone
@@ -58,6 +58,9 @@ func (a *Archive) BlackOut(words, keep []string) error {
 
 	for name, content := range a.Texts {
 		after := redactText(content, patterns, private)
+		if name == Sensitive { // its line breaks would tell how many names there are, and how long
+			after = slices.Repeat([]rune{Black}, len(after))
+		}
 		a.Texts[name], a.proof.Files[name] =
 			[]byte(string(after)), a.proof.Files[name].redact(bytes.Runes(content), after)
 	}
@@ -98,8 +101,8 @@ func (a *Archive) hasMatch(p *regexp.Regexp) bool {
 	return false
 }
 
-// redactText returns text with identity and telephone numbers, the values of the private fields, the ids of
-// commands and all matches blacked out.
+// redactText returns text with identity and telephone numbers, the private fields, the ids of commands
+// and all matches blacked out.
 func redactText(text []byte, patterns []*regexp.Regexp, private []string) []rune {
 	after := bytes.Runes(text)
 	for _, at := range findNumbers(after) {
@@ -113,7 +116,7 @@ func redactText(text []byte, patterns []*regexp.Regexp, private []string) []rune
 		commands = append(commands, match[2:])
 	}
 
-	found := [][][]int{privateValues(text, private), commands}
+	found := [][][]int{privateMembers(text, private), commands}
 	for _, p := range patterns {
 		found = append(found, p.FindAllIndex(text, -1))
 	}

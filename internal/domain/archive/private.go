@@ -1,15 +1,18 @@
 package archive
 
 import (
+	"bytes"
 	"encoding/json"
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
 	"unicode/utf8"
 )
 
-// This file finds the values of a form's private fields in the JSON texts of an archive, so that Sign can pad them and
-// BlackOut can redact them.
+// Redaction keeps the number of characters and all that surrounds them. So Sign gathers the private members of a form
+// at its start, and pads them with spaces to one length, even if there are none. BlackOut redacts the members, with
+// their names, and the spaces.
 
 // formStart matches the start of a form object in the JSON files. The keys are those of the application (form), of a
 // correction (fields), and of the values that the workflow received (facts).
@@ -18,13 +21,19 @@ var formStart = regexp.MustCompile(`"(?:form|fields|facts)":\s*\{`)
 // memberName matches the name of an object's member, up to its value.
 var memberName = regexp.MustCompile(`"([^"\\]+)": *`)
 
-// paddedLength is the number of characters to a multiple of which a private value is padded. No choice is longer.
-const paddedLength = 64
+// Numbers of characters. What is private in a form or in a table's row is padded to a multiple of its block.
+const (
+	formBlock    = 4096
+	rowBlock     = 128
+	leastPadding = 64
+)
 
-// privateValues returns the byte ranges of the values of the named fields and table columns in each JSON form object in
-// text, with their quotes and padding. It does not use a JSON decoder, because a text that was redacted before is no
-// longer valid JSON.
-func privateValues(text []byte, fields []string) (ranges [][]int) {
+// padding matches the spaces that pad has added.
+var padding = regexp.MustCompile(strings.Repeat(" ", leastPadding) + "+")
+
+// findForms returns the byte ranges of the JSON form objects in text. It does not use a JSON decoder, because a text
+// that was redacted before is no longer valid JSON.
+func findForms(text []byte) (ranges [][2]int) {
 	end := 0
 	for _, form := range formStart.FindAllIndex(text, -1) {
 		if form[0] < end { // a field of the form before
@@ -33,30 +42,117 @@ func privateValues(text []byte, fields []string) (ranges [][]int) {
 
 		start := form[1] - 1
 		end = start + valueLength(text[start:])
-		covered := start
-		for _, member := range memberName.FindAllSubmatchIndex(text[start:end], -1) {
+		ranges = append(ranges, [2]int{start, end})
+	}
+	return ranges
+}
+
+// privateMembers returns two byte ranges for each of the named fields and table columns in the forms of text: that of
+// the member with its comma, and that of its value.
+func privateMembers(text []byte, fields []string) (ranges [][]int) {
+	for _, form := range findForms(text) {
+		start, covered := form[0], form[0]
+		for _, member := range memberName.FindAllSubmatchIndex(text[start:form[1]], -1) {
 			name := string(text[start+member[2] : start+member[3]])
 			from := start + member[1]
-			if from > covered && slices.Contains(fields, name) {
-				covered = from + valueLength(text[from:])
-				ranges = append(ranges, []int{from, covered})
+			if from <= covered || !slices.Contains(fields, name) {
+				continue
 			}
+
+			to := from + valueLength(text[from:])
+			covered = to
+			if bytes.HasPrefix(text[to:], []byte(",")) {
+				covered++
+			}
+			ranges = append(ranges, []int{start + member[0], covered, from, to})
 		}
 	}
 	return ranges
 }
 
-// padPrivateValues returns text with spaces after the values of the named fields. Redaction keeps the number of
-// characters, which would otherwise tell true from false, and one choice from another.
-func padPrivateValues(text []byte, fields []string) (padded []byte) {
-	copied := 0
-	for _, at := range privateValues(text, fields) {
-		length := utf8.RuneCount(text[at[0]:at[1]])
-		padded = append(padded, text[copied:at[1]]...)
-		padded = append(padded, strings.Repeat(" ", paddedLength-length%paddedLength)...)
-		copied = at[1]
+// padTexts pads the forms of the JSON texts, and the text Sensitive, whose names may come from private fields.
+func (a *Archive) padTexts() {
+	fields := strings.Fields(string(a.Texts[Private]))
+	if len(fields) == 0 {
+		return
 	}
-	return append(padded, text[copied:]...)
+
+	a.Texts[Sensitive] = pad(a.Texts[Sensitive], formBlock)
+	for name, text := range a.Texts {
+		if !strings.HasSuffix(name, "json") {
+			continue
+		}
+
+		var padded []byte
+		copied := 0
+		for _, form := range findForms(text) {
+			padded = append(padded, text[copied:form[0]]...)
+			padded = append(padded, padObject(text[form[0]:form[1]], fields, formBlock)...)
+			copied = form[1]
+		}
+		a.Texts[name] = append(padded, text[copied:]...)
+	}
+}
+
+// pad returns text with spaces up to a multiple of block characters.
+func pad(text []byte, block int) []byte {
+	spaces := leastPadding + block - (utf8.RuneCount(text)+leastPadding)%block
+	return slices.Concat(text, bytes.Repeat([]byte(" "), spaces))
+}
+
+// padObject returns an equal JSON object that begins with the named members and their padding. It sorts the other
+// members, because the store does so only in a form that has private ones. What is no object is returned unchanged.
+func padObject(object []byte, fields []string, block int) []byte {
+	var members map[string]json.RawMessage
+	if json.Unmarshal(object, &members) != nil || members == nil {
+		return object
+	}
+
+	inner := string(object[1 : len(object)-1])
+	indent, colon := inner[:len(inner)-len(strings.TrimLeft(inner, " \n"))], ":"
+	if indent != "" {
+		colon = ": "
+	}
+
+	var private, public []string
+	for _, name := range slices.Sorted(maps.Keys(members)) {
+		quoted, _ := json.Marshal(name) // a string cannot fail
+		if slices.Contains(fields, name) {
+			value, _ := json.Marshal(members[name]) // it was just decoded
+			private = append(private, string(quoted)+":"+string(value))
+		} else {
+			public = append(public, indent+string(quoted)+colon+string(padRows(members[name], name, fields)))
+		}
+	}
+
+	rest := strings.Join(public, ",")
+	if rest != "" {
+		private = append(private, "") // for the comma before the rest
+		rest += inner[len(strings.TrimRight(inner, " \n")):]
+	}
+	return slices.Concat([]byte("{"), pad([]byte(strings.Join(private, ",")), block), []byte(rest+"}"))
+}
+
+// padRows pads each row of a table if fields names columns of it, as table.column.
+func padRows(value []byte, table string, fields []string) (padded []byte) {
+	var columns []string
+	for _, field := range fields {
+		if column, found := strings.CutPrefix(field, table+"."); found {
+			columns = append(columns, column)
+		}
+	}
+
+	var rows []json.RawMessage
+	if len(columns) == 0 || json.Unmarshal(value, &rows) != nil {
+		return value
+	}
+
+	for _, row := range rows {
+		before, after, _ := bytes.Cut(value, row)
+		padded = append(append(padded, before...), padObject(row, columns, rowBlock)...)
+		value = after
+	}
+	return append(padded, value...)
 }
 
 // chineseWord matches two Chinese characters in a row. A value without them, such as a code or 无, occurs
@@ -67,9 +163,9 @@ var chineseWord = regexp.MustCompile(`\p{Han}{2}`)
 // characters in a row.
 func (a *Archive) privateTexts(fields []string) (texts []string) {
 	for _, content := range a.Texts {
-		for _, at := range privateValues(content, fields) {
+		for _, at := range privateMembers(content, fields) {
 			var text string
-			if json.Unmarshal(content[at[0]:at[1]], &text) == nil && chineseWord.MatchString(text) {
+			if json.Unmarshal(content[at[2]:at[3]], &text) == nil && chineseWord.MatchString(text) {
 				texts = append(texts, text)
 			}
 		}

@@ -16,20 +16,30 @@ import (
 
 // This file applies the base of an election, the people who may vote (electing.Base), to its imported roll.
 
-// loadBase returns the base of a case as it stands after its count, and the size of its imported roll.
+// loadBase returns the base of a case as it stands after its count, and the size of its imported roll. A by-election
+// has a base even if it has no roll of its own.
 func (s *Service) loadBase(ctx context.Context, kase record.Case) (electing.Base, int64, error) {
-	franchise, err := s.loadFranchise(ctx, kase)
+	readBase := s.Hooks[kase.Kind].Base
+	if readBase == nil {
+		return electing.Base{}, 0, nil
+	}
+	_, form, err := s.Cases.FiledForm(ctx, kase.Number)
 	if err != nil {
 		return electing.Base{}, 0, err
 	}
+	base, err := readBase(form)
+	if err != nil {
+		return base, 0, err
+	}
+
 	roll, err := s.Electorates.Electorate(ctx, kase.Number)
 	imported := int64(roll.Voters)
-	if err != nil || franchise.Base.Listed() == 0 {
-		return franchise.Base, imported, err
+	if err != nil || base.Listed() == 0 {
+		return base, imported, err
 	}
 
 	state, err := procedure.ReadState(ctx, s.Cases.Reader, kase.Number, electing.Fold)
-	return franchise.Base.AsCounted(state.CountedVoters(), imported), imported, err
+	return base.AsCounted(state.CountedVoters(), imported), imported, err
 }
 
 // listRepresentatives returns a line of the imported roll for each representative who votes. It returns nil if

@@ -17,6 +17,7 @@ import (
 
 	"gongzhi/internal/cases"
 	"gongzhi/internal/domain/archive"
+	"gongzhi/internal/domain/personal"
 	"gongzhi/internal/domain/training"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -248,9 +249,17 @@ func (s *Service) addAttachmentFiles(
 		return err
 	}
 	for _, e := range periods {
-		if !e.Erased.IsZero() {
-			index = fmt.Appendf(index, "%s：%s。\n", e.Part.Title(), s.Periods.Sentence(e, false, s.Clock.Now()))
+		line := e.Part.Title() + "：" + s.Periods.Sentence(e, false, s.Clock.Now()) + "。\n"
+		switch {
+		case e.Erased.IsZero():
+		case e.Part == personal.Private: // it tells that one was filled in, so a redaction must hide it
+			files[archive.Sensitive] = append(files[archive.Sensitive], line...)
+		default:
+			index = append(index, line...)
 		}
+	}
+	if len(export.Private) > 0 {
+		index = fmt.Appendf(index, "保密字段因保存期满而删除的，记在 %s 中。\n", archive.Sensitive)
 	}
 
 	n, size := 0, 0

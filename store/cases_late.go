@@ -35,12 +35,17 @@ func isOverdueTask(now time.Time) db.Condition {
 	return db.Either([]db.Condition{running, paused})
 }
 
-// lateTasks returns a query for some columns of the tasks, aliased t, that make their cases late. Each half of it uses
-// an index of its own.
-func (r *Reader) lateTasks(columns string, now time.Time) db.Condition {
-	tasks := db.Where("SELECT " + columns + " FROM tasks AS t WHERE " + r.isRunning("case_number"))
+// overdueTasks returns a query for some columns of the overdue tasks, aliased t, that meet a condition. Each half of it
+// uses an index of its own.
+func overdueTasks(columns, condition string, now time.Time) db.Condition {
+	tasks := db.Where("SELECT " + columns + " FROM tasks AS t WHERE " + condition)
 	running, paused := overdueConditions(now)
 	return db.UnionAll(tasks.And(db.Where("open")).And(running), tasks.And(db.Where("open = TRUE")).And(paused))
+}
+
+// lateTasks is overdueTasks for the tasks that make their cases late.
+func (r *Reader) lateTasks(columns string, now time.Time) db.Condition {
+	return overdueTasks(columns, r.isRunning("case_number"), now)
 }
 
 // lateWork returns the late tasks as rows of heldWork.
@@ -48,9 +53,10 @@ func (r *Reader) lateWork(now time.Time) db.Condition {
 	return r.lateTasks("'"+string(record.FocusLate)+"' AS cause, case_number, holder_unit AS unit, due", now)
 }
 
-// lateSpans returns a query for the tasks that have made their cases late on the day first or after it, as today's
-// record tells: a delay that an extension or an earlier day has removed is none. A task is late at the end of each day
-// from the moment since until the day before the day number until. The other columns are case_number and unit.
+// lateSpans returns a query for the tasks that were overdue on the day first or after it, as today's record tells: a
+// delay that an extension or an earlier day has removed is none. A task is overdue at the end of each day from the
+// moment since until the day before the day number until. The other columns are case_number and unit. The caller leaves
+// out the days on which a case was suspended.
 func (r *Reader) lateSpans(first calendar.Date, now time.Time) db.Condition {
 	missed := r.asMicros(r.missedDue("t"))
 	ended := func(id, due string) db.Condition {
@@ -61,20 +67,21 @@ func (r *Reader) lateSpans(first calendar.Date, now time.Time) db.Condition {
 			" AND p.late AND p.closed > ? AND p.closed < ?", dayNumber(first), db.Never)
 	}
 
-	const never = "9223372036854775807"
+	since := "coalesce(" + r.lateSince(r.taskDue()) + ", 0)"
 	handedOn := ended("substr(p.id, 1, length(p.id) - length(p.unit) - 1)", missed)
 	return db.UnionAll(
-		r.lateTasks("case_number, holder_unit AS unit, coalesce("+r.taskDue()+", 0) AS since, "+never+" AS until", now),
-		ended("p.id", "(CASE WHEN t.due = "+never+" THEN "+missed+" ELSE t.due END)"),
+		overdueTasks("case_number, holder_unit AS unit, "+since+" AS since, "+never+" AS until", "TRUE", now),
+		ended("p.id", r.lateSince("(CASE WHEN t.due = "+never+" THEN "+missed+" ELSE t.due END)")),
 		handedOn.And(db.Where("p.id LIKE '%/' || p.unit")), // see putLateHolderSpell
 	)
 }
 
 // lateWorkOn returns the columns case_number and unit of the tasks that were late at the end of a day.
 func (r *Reader) lateWorkOn(day calendar.Date, now time.Time) db.Condition {
-	spans := r.lateSpans(day, now)
+	spans, suspended := r.lateSpans(day, now), r.suspendedOn(day)
 	return db.Where("SELECT case_number, unit FROM ("+spans.SQL()+") AS spans WHERE since < ?",
-		append(slices.Clip(spans.Args()), db.Micros(day.End()))...)
+		append(slices.Clip(spans.Args()), db.Micros(day.End()))...).
+		And(db.Where("case_number NOT IN ("+suspended.SQL()+")", suspended.Args()...))
 }
 
 // untimelyWork returns the columns case_number and unit of what keeps the cases that ended in a period from being on
@@ -129,5 +136,20 @@ func (r *Reader) LateSpans(
 		}
 		return span, err
 	}
-	return db.Gather(r.db.Read(ctx), "the days of delays", scan, q.SQL(), q.Args()...)
+	overdue, err := db.Gather(r.db.Read(ctx), "the days of delays", scan, q.SQL(), q.Args()...)
+	if err != nil {
+		return nil, err
+	}
+	suspended, err := r.suspendedDays(ctx, first)
+	if err != nil {
+		return nil, err
+	}
+
+	var late []record.LateSpan
+	for _, span := range overdue {
+		for _, days := range span.Days.Without(suspended[span.Case]) {
+			late = append(late, record.LateSpan{Case: span.Case, Days: days})
+		}
+	}
+	return late, nil
 }

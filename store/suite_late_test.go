@@ -91,7 +91,7 @@ func testLateCases(t *testing.T, b storetest.Bundle) {
 		{
 			name:   "late on the next day",
 			filter: record.CaseFilter{LateOn: inSeptember(11)},
-			want:   append([]string{"handed-on", "ended-late"}, stillLate...),
+			want:   append([]string{"handed-on", "ended-late", "suspended"}, stillLate...),
 			inB:    twice,
 		},
 		{
@@ -176,7 +176,7 @@ func testLateWork(t *testing.T, b storetest.Bundle) {
 
 	spans, err := b.LateSpans(t.Context(), street, "", inSeptember(1), now)
 	require.NoError(t, err)
-	require.Len(t, spans, 5)
+	require.Len(t, spans, 6)
 	require.Subset(t, spans, []record.LateSpan{
 		{Case: "late", Days: record.Days{From: inSeptember(11)}},
 		{Case: "handed-on", Days: record.Days{From: inSeptember(11), To: inSeptember(12)}},
@@ -187,4 +187,57 @@ func testLateWork(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, err)
 	require.Len(t, coming, 1)
 	require.Equal(t, "handed-on 2026-09-20 XW-02", coming[0].Case+" "+coming[0].Day.String()+" "+coming[0].Unit)
+}
+
+// A case is not late on the days of a suspension, and stays late on the days before it.
+func testLateAroundSuspension(t *testing.T, b storetest.Bundle) {
+	storetest.SaveTree(t, b)
+	suspend := func(c dueCase, day int) {
+		c.on(day, procedure.CaseSuspended, procedure.Suspended{Since: inSeptember(day).Start()})
+	}
+	lift := func(c dueCase, day int) { c.on(day, procedure.CaseContinued, procedure.Suspended{}) }
+	keepDelay := func(c dueCase) { // as the workflow does for a default period
+		suspend(c, 13)
+		c.on(17, procedure.TaskRedated, procedure.Redated{Task: c.task, Due: new(inSeptember(14).End())})
+		lift(c, 17)
+	}
+
+	want := map[string][]int{}
+	seed := func(number string, days []int, script func(dueCase)) {
+		c := newDueCase(number)
+		script(c)
+		storetest.AppendAll(t, b, c.Script)
+		want[number] = days
+	}
+	seed("still", []int{11, 12}, func(c dueCase) { suspend(c, 13) })
+	seed("twice", []int{12, 13, 16, 17, 18, 19, 20}, func(c dueCase) {
+		suspend(c, 8)
+		lift(c, 12)
+		suspend(c, 14)
+		lift(c, 16)
+	})
+	seed("moved", []int{11, 12, 17, 18, 19, 20}, keepDelay)
+	seed("answered", []int{11, 12, 17, 18}, func(c dueCase) {
+		keepDelay(c)
+		c.answer(19, true, nil)
+	})
+
+	now := inSeptember(20).Start().Add(12 * time.Hour)
+	spans, err := b.LateSpans(t.Context(), storetest.Everything, "", inSeptember(1), now)
+	require.NoError(t, err)
+
+	inList, inLine := map[string][]int{}, map[string][]int{}
+	for day := 1; day <= 20; day++ {
+		date := inSeptember(day)
+		for _, number := range listed(t, b, storetest.Everything, record.CaseFilter{LateOn: date, Now: now}) {
+			inList[number] = append(inList[number], day)
+		}
+		for _, span := range spans {
+			if !date.Before(span.Days.From) && (span.Days.To.IsZero() || !date.After(span.Days.To)) {
+				inLine[span.Case] = append(inLine[span.Case], day)
+			}
+		}
+	}
+	require.Equal(t, want, inList)
+	require.Equal(t, want, inLine)
 }

@@ -65,6 +65,7 @@ func runSuite(t *testing.T, url func(testing.TB) string) {
 		"Search/Index":                testFullTextIndex,
 		"Notify/Obsolete":             testObsoleteMessages,
 		"Page/LateCases":              testLateCases,
+		"Page/LateSuspended":          testLateAroundSuspension,
 		"Page/LateWork":               testLateWork,
 		"Page/Overview":               testOverview,
 		"Page/OverviewOfDefinedWaits": testOverviewOfDefinedWaits,

@@ -30,6 +30,29 @@ type Days struct {
 // IsZero reports whether d has no limit.
 func (d Days) IsZero() bool { return d.From.IsZero() && d.To.IsZero() }
 
+// Without returns the parts of d that lie in none of some gaps, which are in order. Each period has a first day.
+func (d Days) Without(gaps []Days) (parts []Days) {
+	for _, gap := range gaps {
+		if !d.To.IsZero() && gap.From.After(d.To) {
+			break
+		}
+		if gap.From.After(d.From) {
+			parts = append(parts, Days{From: d.From, To: gap.From.AddDays(-1)})
+		}
+		if gap.To.IsZero() {
+			return parts
+		}
+		if !gap.To.Before(d.From) {
+			d.From = gap.To.AddDays(1)
+		}
+	}
+
+	if d.To.IsZero() || !d.From.After(d.To) {
+		parts = append(parts, d)
+	}
+	return parts
+}
+
 // Part is a row of a table of units.
 type Part struct {
 	Unit   string

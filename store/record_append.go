@@ -305,6 +305,7 @@ type derivedChanges struct {
 	rows   rowset       // the rows of the projections
 	forms  []searchForm // to index anew
 	closed []string     // the numbers of the cases that are closed now
+	ended  []string     // those of designed procedures that have just closed, whose amounts are final now
 	counts countDeltas
 	outbox outbox
 }
@@ -356,6 +357,10 @@ func (d *derivedChanges) addCase(before projections, part newEvents) error {
 	if !folded.c.State.Open() {
 		d.closed = append(d.closed, folded.number)
 	}
+	isEnd := func(e procedure.Event) bool { return e.Type == procedure.CaseClosed }
+	if slices.ContainsFunc(part.list, isEnd) && !d.outbox.reader.isBuiltIn(folded.c.Kind) {
+		d.ended = append(d.ended, folded.number)
+	}
 	d.counts.addFold(folded)
 	return folded.collectRows(&d.rows)
 }
@@ -370,6 +375,11 @@ func (s *Store) writeDerived(script *db.Script, derived *derivedChanges) error {
 	}
 	if err := s.finishClosedCases(script, derived.closed); err != nil {
 		return err
+	}
+	if len(derived.ended) > 0 {
+		if err := s.indexStored(script.TX, derived.ended); err != nil {
+			return err
+		}
 	}
 	if err := derived.counts.write(script); err != nil {
 		return err

@@ -70,6 +70,7 @@ func runSuite(t *testing.T, url func(testing.TB) string) {
 		"Page/Overview":               testOverview,
 		"Page/OverviewOfDefinedWaits": testOverviewOfDefinedWaits,
 		"Page/OverviewOfTwoStreets":   testOverviewOfTwoStreets,
+		"Search/AmountAtEnd":          testAmountAtTheEnd,
 		"Search/Defined":              testSearchDefined,
 		"Ops/Vacancies":               testOpsVacancies,
 		"Page/Positions":              testPositions,

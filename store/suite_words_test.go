@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/record"
+	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
 	"gongzhi/procedure/flow"
 	"gongzhi/store/storetest"
@@ -54,4 +55,27 @@ func testSearchDefined(t *testing.T, b storetest.Bundle) {
 		storetest.File(t, b.Store, d.Kind, "XW", "0101", storetest.Now.Add(time.Minute), string(raw)))
 	require.Len(t, listed(t, b, storetest.Everything, record.CaseFilter{Text: "不亮 路灯"}), 2)
 	require.Empty(t, listed(t, b, storetest.Everything, record.CaseFilter{Text: "13900001111"}))
+}
+
+// A case that has ended has the amount of the payments that it has reached.
+func testAmountAtTheEnd(t *testing.T, b storetest.Bundle) {
+	storetest.SaveTree(t, b)
+	d := record.Definition{Kind: "xw-relief", District: "XW", Draft: flow.Template("relief").Text()}
+	require.NoError(t, b.SaveDefinition(t.Context(), d, nil, record.AuditEntry{}))
+	version := &record.DefinitionVersion{By: "甲", At: storetest.Now, Text: d.Draft}
+	d.Revision, d.Version = 1, 1
+	d.Draft = nil
+	require.NoError(t, b.SaveDefinition(t.Context(), d, version, record.AuditEntry{}))
+
+	script := storetest.File(t, b.Store, d.Kind, "XW", "0101", storetest.Now, `{"asked":900,"advanced":200}`)
+	storetest.AppendAll(t, b, script)
+	amounts, err := b.CaseAmounts(t.Context(), []string{script.Number})
+	require.NoError(t, err)
+	require.Empty(t, amounts)
+
+	storetest.AppendAll(t, b, script.Ends(procedure.Rejected))
+	amounts, err = b.CaseAmounts(t.Context(), []string{script.Number})
+	require.NoError(t, err)
+	require.Len(t, amounts, 1)
+	require.EqualValues(t, 200, amounts[script.Number].Fen)
 }

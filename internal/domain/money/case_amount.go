@@ -38,8 +38,8 @@ func readField[T any](form amountForm, field string) T {
 	return value
 }
 
-// FindCaseAmount returns the amount of a case with a form, or nil.
-func FindCaseAmount(p procedure.Procedure, text json.RawMessage) *CaseAmount {
+// FindCaseAmount returns the amount of a case with a state and a form, or nil.
+func FindCaseAmount(p procedure.Procedure, state procedure.CaseState, text json.RawMessage) *CaseAmount {
 	var form amountForm
 	if json.Unmarshal(text, &form) != nil {
 		return nil
@@ -57,7 +57,7 @@ func FindCaseAmount(p procedure.Procedure, text json.RawMessage) *CaseAmount {
 	case "purchase":
 		return asPartOf(form.firstOf(p, "budget"), form.dividedPurchase())
 	}
-	return form.sumOfPayouts(p)
+	return form.sumOfPayouts(p, state)
 }
 
 func asPartOf(amount *CaseAmount, whole string) *CaseAmount {
@@ -100,20 +100,26 @@ func (form amountForm) dividedPurchase() string {
 	return origin.Case
 }
 
-// sumOfPayouts returns what the stages of a designed procedure pay together, once the last of these amounts is known.
-// Until then it returns the limit that they share.
-func (form amountForm) sumOfPayouts(p procedure.Procedure) *CaseAmount {
+// sumOfPayouts returns what the stages of a designed procedure pay together, once the last of these amounts is known
+// or the case has ended. The limit that they share stands in only while none is known, since the later payments may be
+// alternatives that the case never reaches.
+func (form amountForm) sumOfPayouts(p procedure.Procedure, state procedure.CaseState) *CaseAmount {
 	paid, limits := listPayoutFields(p)
 	if len(paid) == 0 || followsFromPrivate(p, slices.Concat(paid, limits)) {
 		return nil
 	}
 
-	last := paid[len(paid)-1]
-	if readField[*int64](form, last) == nil {
-		if len(limits) > 1 {
+	isKnown := func(field string) bool { return readField[*int64](form, field) != nil }
+	if !slices.ContainsFunc(paid, isKnown) {
+		if len(limits) > 1 || state == procedure.Completed {
 			return nil
 		}
 		return form.firstOf(p, limits[0])
+	}
+
+	last := paid[len(paid)-1]
+	if state.Open() && !isKnown(last) {
+		return nil
 	}
 
 	sum := &CaseAmount{Title: TitleOf(p, last)}

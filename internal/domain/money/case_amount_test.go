@@ -50,7 +50,7 @@ func TestFindCaseAmount(t *testing.T) {
 			p = publish(t, flow.Template(c.kind))
 		}
 
-		amount := money.FindCaseAmount(p, json.RawMessage(c.form))
+		amount := money.FindCaseAmount(p, procedure.Running, json.RawMessage(c.form))
 		if c.fen == none {
 			require.Nil(t, amount, c)
 			continue
@@ -62,11 +62,43 @@ func TestFindCaseAmount(t *testing.T) {
 	}
 }
 
+func TestALimitStandsOnlyUntilAPaymentIsKnown(t *testing.T) {
+	t.Parallel()
+	p := publish(t, flow.Template("relief"))
+	for _, stage := range p.Stages {
+		if stage.Pays != nil {
+			stage.Pays.Limit = "asked"
+		}
+	}
+
+	for _, c := range []struct {
+		state procedure.CaseState
+		form  string
+		fen   int64 // 0: no amount
+	}{
+		{state: procedure.Running, form: `{"asked":900}`, fen: 900},
+		{state: procedure.Rejected, form: `{"asked":900}`, fen: 900},
+		{state: procedure.Completed, form: `{"asked":900}`},
+		{state: procedure.Running, form: `{"asked":900,"advanced":200}`},
+		{state: procedure.Completed, form: `{"asked":900,"advanced":200}`, fen: 200},
+		{state: procedure.Running, form: `{"asked":900,"remainder":600}`, fen: 600},
+	} {
+		amount := money.FindCaseAmount(p, c.state, json.RawMessage(c.form))
+		if c.fen == 0 {
+			require.Nil(t, amount, c)
+			continue
+		}
+		require.NotNil(t, amount, c)
+		require.Equal(t, c.fen, amount.Fen, c)
+	}
+}
+
 func TestAPrivateAmountIsNotListed(t *testing.T) {
 	t.Parallel()
 	for _, private := range []string{"total", "receipts"} {
 		d := flow.Template("claim")
 		d.Field(private).Only = []string{"pay"}
-		require.Nil(t, money.FindCaseAmount(publish(t, d), json.RawMessage(`{"total":120}`)), private)
+		amount := money.FindCaseAmount(publish(t, d), procedure.Running, json.RawMessage(`{"total":120}`))
+		require.Nil(t, amount, private)
 	}
 }

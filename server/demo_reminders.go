@@ -3,12 +3,12 @@ package server
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"slices"
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/server/rest"
 )
 
@@ -25,11 +25,11 @@ type RemindedCase struct {
 }
 
 // rank orders reminders by how much they matter. A new red card is news, and a report to a superior follows one.
-func rank(rung string) int {
+func rank(rung procedure.Rung) int {
 	order := []procedure.Rung{
 		procedure.RungRed, procedure.RungEscalate, procedure.RungDue, procedure.RungYellow, procedure.RungEarly,
 	}
-	return slices.Index(order, procedure.Rung(rung))
+	return slices.Index(order, rung)
 }
 
 type remindedInput struct {
@@ -47,72 +47,41 @@ func (s *Server) listReminded(ctx context.Context, in *remindedInput) (*rest.Rep
 	if err != nil {
 		return nil, err
 	}
-	types := []procedure.EventType{procedure.TaskReminded}
-	changes, err := s.Reader.VisibleChanges(ctx, access.From(ctx).Scope, types, "", in.After, last, maxReminders)
+	reminders, err := s.Reader.VisibleReminders(ctx, access.From(ctx).Scope, in.After, last, maxReminders)
 	if err != nil {
 		return nil, err
 	}
 
-	ofCase := map[string][]record.Change{}
-	for _, c := range changes {
-		ofCase[c.Case] = append(ofCase[c.Case], c)
+	slices.SortStableFunc(reminders, func(a, b record.Reminder) int {
+		return cmp.Or(rank(a.Rung)-rank(b.Rung), cmp.Compare(a.Task.Case, b.Task.Case))
+	})
+	counts := map[string]int{}
+	var chosen []record.Reminder // of each case, the one that matters most
+	for _, r := range reminders {
+		if counts[r.Task.Case] == 0 {
+			chosen = append(chosen, r)
+		}
+		counts[r.Task.Case]++
+	}
+
+	awaited, err := s.Cases.Awaited(ctx, slicex.Map(chosen, func(r record.Reminder) record.Task { return r.Task }))
+	if err != nil {
+		return nil, err
 	}
 
 	list := []RemindedCase{}
-	for _, reminders := range ofCase {
-		row, err := s.summarizeReminders(ctx, reminders)
-		if err != nil {
-			return nil, err
+	for _, r := range chosen {
+		who := r.Task.Holder.Title() // the task may have ended since
+		if a := awaited[r.Task.ID]; a != nil {
+			who = a.Who
 		}
-		list = append(list, row)
+		list = append(list, RemindedCase{
+			Case:      r.Task.Case,
+			Title:     r.Task.CaseTitle,
+			Reminders: counts[r.Task.Case],
+			Rung:      string(r.Rung),
+			Who:       who,
+		})
 	}
-
-	slices.SortFunc(list, func(a, b RemindedCase) int {
-		return cmp.Or(rank(a.Rung)-rank(b.Rung), cmp.Compare(a.Case, b.Case))
-	})
 	return rest.Answer(list), nil
-}
-
-// summarizeReminders returns the row of some reminders of one case, which are in the order of its log.
-func (s *Server) summarizeReminders(ctx context.Context, reminders []record.Change) (RemindedCase, error) {
-	first, last := reminders[0], reminders[len(reminders)-1]
-	events, err := s.Cases.Reader.Events(ctx, first.Case, first.Seq-1, int(last.Seq-first.Seq)+1)
-	if err != nil {
-		return RemindedCase{}, err
-	}
-
-	var chosen procedure.Reminded
-	for _, e := range events {
-		if e.Type != procedure.TaskReminded {
-			continue
-		}
-		var reminded procedure.Reminded
-		if err := json.Unmarshal(e.Data, &reminded); err != nil {
-			return RemindedCase{}, err
-		}
-		if chosen.Rung == "" || rank(string(reminded.Rung)) < rank(string(chosen.Rung)) {
-			chosen = reminded
-		}
-	}
-
-	detail, err := s.Cases.Task(ctx, chosen.Task)
-	if err != nil {
-		return RemindedCase{}, err
-	}
-	awaited, err := s.Cases.Awaited(ctx, []record.Task{detail.Task.Task})
-	if err != nil {
-		return RemindedCase{}, err
-	}
-	who := detail.Task.Holder.Title() // the task may have ended since
-	if a := awaited[chosen.Task]; a != nil {
-		who = a.Who
-	}
-
-	return RemindedCase{
-		Case:      first.Case,
-		Title:     detail.Task.CaseTitle,
-		Reminders: len(reminders),
-		Rung:      string(chosen.Rung),
-		Who:       who,
-	}, nil
 }

@@ -22,7 +22,6 @@ import (
 	"gongzhi/internal/clock"
 	"gongzhi/internal/domain/siteinfo"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 	"gongzhi/server/auth"
 	"gongzhi/server/module"
 	"gongzhi/server/rest"
@@ -71,11 +70,8 @@ type Reader interface {
 	siteinfo.Settings
 	// Visible reports which of the cases are within the scope.
 	Visible(ctx context.Context, scope record.Scope, numbers []string) (map[string]bool, error)
-	// VisibleChanges returns the changes of some types between two positions, in the cases within the scope.
-	VisibleChanges(
-		ctx context.Context, scope record.Scope, types []procedure.EventType, number string,
-		after, upTo int64, limit int,
-	) ([]record.Change, error)
+	// VisibleReminders returns the reminders between two positions of the feed, in the cases within the scope.
+	VisibleReminders(ctx context.Context, scope record.Scope, after, upTo int64, limit int) ([]record.Reminder, error)
 	// Audience returns who may see one of the cases.
 	Audience(ctx context.Context, numbers []string) (*record.Audience, error)
 }

@@ -3,6 +3,7 @@ package store
 import (
 	"context"
 	"crypto/rand"
+	"database/sql"
 	"fmt"
 
 	"gongzhi/internal/platform/dberror"
@@ -129,4 +130,27 @@ func (r *Reader) VisibleChanges(
 		q = q.Where("case_number = ?", number)
 	}
 	return db.List(q.Order("id").Limit(limit), "the feed", changeRow.change)
+}
+
+// VisibleReminders is VisibleChanges for the reminders, each with its task.
+func (r *Reader) VisibleReminders(
+	ctx context.Context, scope record.Scope, after, upTo int64, limit int,
+) ([]record.Reminder, error) {
+	data := r.asJSON("events.data")
+	q := db.Where("SELECT tasks.case_number, tasks.body, "+data+" ->> 'rung'"+
+		` FROM changes CROSS JOIN events CROSS JOIN tasks WHERE changes.id > ? AND changes.id <= ? AND changes.type = ?
+		AND events.case_number = changes.case_number AND events.seq = changes.seq AND tasks.id = `+data+" ->> 'task'",
+		after, upTo, string(procedure.TaskReminded)).
+		And(visibility.To(scope, "changes", "case_number"))
+
+	scan := func(rows *sql.Rows) (reminder record.Reminder, err error) {
+		var number, body string
+		if err := rows.Scan(&number, &body, &reminder.Rung); err != nil {
+			return reminder, err
+		}
+		reminder.Task, err = r.decodeTask(number, body)
+		return reminder, err
+	}
+	return db.Gather(r.db.Read(ctx), "the reminders", scan, q.SQL()+" ORDER BY changes.id LIMIT ?",
+		append(q.Args(), limit)...)
 }

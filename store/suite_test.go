@@ -249,6 +249,7 @@ func runSuite(t *testing.T, url func(testing.TB) string) {
 		"Service/Accounts":            testServiceAccounts,
 		"Service/Pushes":              testPushes,
 		"Service/Unreadable":          testUnreadableSubscription,
+		"Service/Reminders":           testVisibleReminders,
 		"Service/Changes":             testVisibleChanges,
 		"Ops/Circling":                testOpsCircling,
 		"Awaited/Undated":             testAwaitedUndated,

@@ -150,3 +150,9 @@ type Copy struct {
 func (t Task) ClosedFor() procedure.DropCause {
 	return procedure.Dropped{Why: t.WhyClosed, Cause: t.DropCause}.Reason()
 }
+
+// Reminder is a reminder that was sent about a task.
+type Reminder struct {
+	Rung procedure.Rung
+	Task Task // as it is now
+}

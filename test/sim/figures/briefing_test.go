@@ -23,8 +23,14 @@ func (r recount) months() (present, previous record.Days) {
 
 // lateUnits returns the overseen units that were late in a case at the end of a day, or now if that is today.
 func (r recount) lateUnits(c *caseRecord, day calendar.Date) (units []string) {
+	for _, s := range c.suspensions {
+		if s.since.Before(day.End()) && (s.until.IsZero() || !s.until.Before(day.End())) {
+			return nil
+		}
+	}
+
 	for _, t := range c.tasks {
-		isStillLate := t.isOpen() && !c.isSuspended && t.isOverdue(r.now)
+		isStillLate := t.isOpen() && t.isOverdue(r.now)
 		endedLater := t.isLate && calendar.DateOf(t.closed).After(day)
 		wasDue := !t.due.IsZero() && t.due.Before(day.End()) && t.opened.Before(day.End())
 		if (isStillLate || endedLater) && wasDue && r.oversees(c, t.holder.Unit) {

@@ -25,6 +25,7 @@ type caseRecord struct {
 	stages                []string // in the order in which they were first entered
 	started, closed       time.Time
 	isSuspended           bool
+	suspensions           []wait // until is zero while one lasts
 	isReviewed            bool
 	tasks                 map[string]*task
 	unread                map[string]holder // copies
@@ -122,8 +123,12 @@ func (c *caseRecord) readCaseEvent(e cases.EventView, p payload) bool {
 	case "case.withdrawn", "case.stopped": // the case stays open, and the tasks that it ends have events of their own
 	case "case.closed":
 		c.closed = e.At
-	case "case.suspended", "case.continued":
-		c.isSuspended = e.Type == "case.suspended"
+	case "case.suspended":
+		c.isSuspended = true
+		c.suspensions = append(c.suspensions, wait{since: e.At})
+	case "case.continued":
+		c.isSuspended = false
+		c.suspensions[len(c.suspensions)-1].until = e.At
 	case "case.copied":
 		c.units = append(c.units, p.To.Unit)
 		c.unread[p.Copy] = p.To

@@ -25,7 +25,7 @@ func searching(prefix string, texts ...string) (paths []string) {
 	return paths
 }
 
-// The lists, which must not grow with the closed cases; everybody's search; the pages of leaders.
+// The lists, which must not grow with the closed cases; everybody's totals and search; the pages of leaders.
 var (
 	districtLists = []page{
 		{"desk: counts", []string{"/tasks/counts"}},
@@ -51,6 +51,11 @@ var (
 				"/cases?state=withdrawn", "/cases?card=red", "/cases?unit=DJ-01", "/cases?mine=true&sort=started",
 			},
 		},
+		{"case", []string{"/cases/{case}"}},
+	}
+	districtTotal = page{
+		"cases: with total",
+		[]string{"/cases?total=true", "/cases?total=true&open=true", "/cases?total=true&kind=purchase"},
 	}
 	districtSearch = page{
 		"search",
@@ -70,6 +75,7 @@ var (
 			},
 		},
 	}
+	monitoringTable = page{"monitoring", []string{"/ops/rows", "/ops/rows?unit=DJ-01"}}
 )
 
 // district measures the desk, the lists, the search and the overview before and after the closed cases grow tenfold.
@@ -77,7 +83,7 @@ func district(ctx context.Context, b *bench) error {
 	fmt.Fprintf(
 		b.out,
 		`%d streets, %d communities, %d accounts. Closed cases are spread over %d years. Whole requests over the loopback, one after the
-other, for five people who see much or little; every list also one page further. First requests count.
+other, for six people who see much or little; every list also one page further. First requests count.
 `,
 		districtStreets,
 		districtStreets*streetCommunities,
@@ -97,7 +103,7 @@ other, for five people who see much or little; every list also one page further.
 			if err != nil {
 				return err
 			}
-			if err := p.growTenfold(ctx, l); err != nil {
+			if err := p.growTenfoldWithSpells(ctx, l); err != nil {
 				return err
 			}
 
@@ -110,9 +116,9 @@ other, for five people who see much or little; every list also one page further.
 	})
 }
 
-// readDistrict starts the product and has five people look at their pages.
+// readDistrict starts the product and has six people look at their pages.
 func (p *place) readDistrict(ctx context.Context, st *stores.Store) (measured []look, err error) {
-	staff := append(slices.Clone(districtLists), districtSearch)
+	staff := append(slices.Clone(districtLists), districtTotal, districtSearch)
 	leaders := slices.Concat(staff, leaderPages)
 	began := time.Now()
 
@@ -126,10 +132,9 @@ func (p *place) readDistrict(ctx context.Context, st *stores.Store) (measured []
 		}{
 			{"dj-b1.admission-office", leaders}, {"dj-01.street-head", leaders}, {"dj-01.street-office", leaders},
 			{"dj-0101.community-director", staff}, {"dj-b9.department-clerk", staff},
+			{"dj-b3.supervision", []page{monitoringTable}},
 		} {
-			seen, err := p.read(ctx, s.base, reader.login, reader.pages, func(context.Context, *user) (things, error) {
-				return nil, nil
-			})
+			seen, err := p.read(ctx, s.base, reader.login, reader.pages, findThings)
 			if err != nil {
 				return err
 			}
@@ -144,7 +149,8 @@ func (p *place) readDistrict(ctx context.Context, st *stores.Store) (measured []
 // printGrowth prints a line for each kind of page, from the requests with few and with many closed cases.
 func (b *bench) printGrowth(few, many []look) error {
 	var rows [][]string
-	for i, p := range slices.Concat(districtLists, []page{districtSearch}, leaderPages) {
+	others := []page{districtTotal, districtSearch, monitoringTable}
+	for i, p := range slices.Concat(districtLists, others, leaderPages) {
 		before, _ := timesOf(p, few)
 		after, queries := timesOf(p, many)
 		ratio := after.at(95).Seconds() / before.at(95).Seconds()

@@ -32,50 +32,73 @@ func (s *Server) getNextTurn(ctx context.Context, in *rest.CasePath) (*rest.Repl
 	if err != nil {
 		return nil, err
 	}
+	if err := s.Cases.Lists.FillExpected(ctx, loaded.Tasks); err != nil {
+		return nil, err
+	}
+
 	tasks := slices.DeleteFunc(slices.Clone(loaded.Tasks), func(t record.Task) bool {
-		return t.State != record.TaskOpen || t.Optional
+		return t.State != record.TaskOpen || t.Optional || t.IsSpare(loaded.Tasks)
 	})
 	if len(tasks) > 0 {
 		turn, err := s.findTurn(ctx, tasks)
 		return rest.Answer(turn), err
 	}
 
-	rows, err := s.Cases.Rows(ctx, []record.Case{loaded.Case})
+	waits, err := s.Cases.Lists.OpenWaits(ctx, []string{loaded.Case.Number})
 	if err != nil {
 		return nil, err
 	}
-	return rest.Answer(NextTurn{Until: rows[0].NextDue}), nil
+
+	var turn NextTurn
+	for _, wait := range waits {
+		if wait.Until != nil && (turn.Until == nil || wait.Until.Before(*turn.Until)) {
+			turn.Until = wait.Until
+		}
+	}
+	return rest.Answer(turn), nil
 }
 
 // findTurn returns the first holder of a task who may answer it now, which passes over a recused one, and one who has
 // given the answer that the task confirms. If all must first do something else, such as importing a roll, it returns
 // the first of them.
-func (s *Server) findTurn(ctx context.Context, tasks []record.Task) (first NextTurn, _ error) {
+func (s *Server) findTurn(ctx context.Context, tasks []record.Task) (NextTurn, error) {
+	turns, err := s.listTurns(ctx, tasks)
+	if err != nil || len(turns) == 0 {
+		return NextTurn{}, err
+	}
+
+	for _, turn := range turns {
+		if may, err := s.mayAnswer(ctx, turn.Person.ID, turn.Task); err != nil || may {
+			return turn, err
+		}
+	}
+	return turns[0], nil
+}
+
+// listTurns returns a turn for each person who holds one of the tasks. The visitor's own come first.
+func (s *Server) listTurns(ctx context.Context, tasks []record.Task) ([]NextTurn, error) {
 	today := calendar.DateOf(s.Clock.Now()).String()
+
+	var own, others []NextTurn
 	for _, task := range tasks {
 		if task.Unmanned {
 			continue
 		}
 		people, err := s.Cases.Incumbents(ctx, task.Holder, today)
 		if err != nil {
-			return first, err
+			return nil, err
 		}
 
 		for _, person := range people {
-			if _, isSystem := procedure.ServiceCode(person.User); isSystem {
-				continue
-			}
-
 			turn := NextTurn{Person: &auth.UserRef{ID: person.User, Name: person.Name}, Task: task.ID}
-			if may, err := s.mayAnswer(ctx, person.User, task.ID); err != nil || may {
-				return turn, err
-			}
-			if first.Person == nil {
-				first = turn
+			if person.User == access.From(ctx).User.ID {
+				own = append(own, turn)
+			} else if _, isSystem := procedure.ServiceCode(person.User); !isSystem {
+				others = append(others, turn)
 			}
 		}
 	}
-	return first, nil
+	return append(own, others...), nil
 }
 
 // mayAnswer reports whether the task would offer a user an answer.

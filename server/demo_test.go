@@ -1,12 +1,15 @@
 package server_test
 
 import (
+	"context"
 	"fmt"
 	"net/http"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/cases"
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server"
 	"gongzhi/server/servertest"
@@ -32,6 +35,38 @@ func TestTheNextPersonCanAnswer(t *testing.T) {
 	w.AgreeTask(w.TaskID, "member")
 	w.CloseCase(servertest.SampleNumber, procedure.Completed)
 	require.Zero(t, next())
+}
+
+func TestTheVisitorsOwnTurnComesFirst(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+
+	for _, login := range []string{"colleague", "member"} {
+		turn := servertest.ReadOK[server.NextTurn](t, w.As(login).Do(http.MethodGet, nextTurnPath, nil))
+		require.Equal(t, login, turn.Person.ID)
+	}
+}
+
+// allOptional reports every task as optional.
+type allOptional struct{ cases.Lists }
+
+func (allOptional) FillExpected(_ context.Context, tasks []record.Task) error {
+	for i := range tasks {
+		tasks[i].Optional = true
+	}
+	return nil
+}
+
+func TestAnOptionalTaskIsNobodysTurn(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	w.App.Cases.Lists = allOptional{w.App.Cases.Lists}
+	until := servertest.SampleTask().Due.AddDate(0, 0, 7)
+	w.Record(servertest.SampleNumber, procedure.WaitOpened, procedure.Waiting{Wait: "display", Until: &until})
+
+	turn := servertest.ReadOK[server.NextTurn](t, w.As("clerk").Do(http.MethodGet, nextTurnPath, nil))
+	require.Nil(t, turn.Person)
+	require.WithinDuration(t, until, *turn.Until, 0)
 }
 
 func TestTheNextPersonIsNotTheApplicant(t *testing.T) {

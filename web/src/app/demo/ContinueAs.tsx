@@ -6,6 +6,7 @@ import { keys } from "../../api/keys";
 import { useRead } from "../../components/useRead";
 import { moment } from "../../lib/dates";
 import { useMe } from "../session";
+import { inspector } from "./entrances";
 import { stopFor, useFastForward } from "./fastForward";
 import { useEnter } from "./useEnter";
 import "./demo.css";
@@ -51,6 +52,42 @@ function NextPerson({ login, name, to }: { login: string; name: string; to: stri
         where 必填 asks for text.
       </span>
     </>
+  );
+}
+
+/** Lets a visitor of the fictional district go on as the inspector, who confirms a remedy that needs a second person. */
+export function ConfirmAs({ to }: { to: string }) {
+  const english = "This needs a second person. Continue as the inspector, and agree (同意).";
+  return <Handover login={inspector} to={to} label="以复核人身份继续" english={english} />;
+}
+
+/** Takes a visitor of the fictional district back to the operator whose batch has been confirmed. */
+export function RunAs({ login, to }: { login: string; to: string }) {
+  const english = "It is confirmed. Continue as the operator, and start it (确认).";
+  return <Handover login={login} to={to} label="以提出人身份继续" english={english} />;
+}
+
+function Handover({ login, to, label, english }: { login: string; to: string; label: string; english: string }) {
+  const me = useMe();
+  const enter = useEnter();
+  if (!me.fictional || me.user.id === login) {
+    return null;
+  }
+
+  return (
+    <div className="demo-strip">
+      <b>演练</b>
+      <Button
+        icon={<UserSwitchOutlined aria-hidden />}
+        loading={enter.isPending}
+        onClick={() => enter.mutate({ login, to })}
+      >
+        {label}
+      </Button>
+      <span lang="en" className="muted">
+        {english}
+      </span>
+    </div>
   );
 }
 

@@ -60,3 +60,6 @@ export const entrances = [
 ];
 
 export const leader: Entry = { login: "jd01.zheng", to: "/overview" };
+
+/** The login of the second person for an operator's irreversible remedies. */
+export const inspector = "dc.hua";

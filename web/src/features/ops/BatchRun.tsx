@@ -2,6 +2,7 @@ import { Alert, App, Button, Progress } from "antd";
 import { useEffect, useRef, useState } from "react";
 import { errorMessage } from "../../api/errors";
 import type { Batch } from "../../api/types";
+import { ConfirmAs, RunAs } from "../../app/demo/ContinueAs";
 import { Fold } from "../../components/Fold";
 import { Pair } from "../../components/Pair";
 import { ReasonForm } from "../../components/ReasonForm";
@@ -24,6 +25,8 @@ export function BatchRun({ of: batch, onStart, onSuccess }: Props) {
   useEnd(batch, onSuccess);
   const { may, counts, state } = batch;
   const [word, tone] = batchStates[state];
+  const isSecondDraft = batch.second && state === "draft" && counts.planned > 0;
+  const path = `/ops/batches/${encodeURIComponent(batch.id)}`;
   const history = batch.history.map((e) => ({
     ...e,
     text: [historyLabels[e.what] ?? e.what, e.text].filter(Boolean).join("："),
@@ -44,9 +47,11 @@ export function BatchRun({ of: batch, onStart, onSuccess }: Props) {
       {state !== "draft" && <Progress percent={progress(counts)} aria-label="执行进度" />}
       <BatchItems batch={batch} />
       {batch.why && <Alert type="warning" showIcon title={`已自动停止：${batch.why}`} />}
-      {batch.second && !batch.confirmer && state === "draft" && (
+      {isSecondDraft && !batch.confirmer && (
         <Alert type="info" showIcon title="该操作不可撤销，须经另一名运行监控或督查人员复核后执行。" />
       )}
+      {isSecondDraft && !batch.confirmer && !may.confirm && <ConfirmAs to={path} />}
+      {isSecondDraft && batch.confirmer && !may.run && <RunAs login={batch.by} to={path} />}
       {action.error && !may.confirm && <Alert type="warning" showIcon title={errorMessage(action.error)} />}
       {may.confirm && <ConfirmForm of={batch} action={action} />}
       <div className="row">

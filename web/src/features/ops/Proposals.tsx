@@ -3,6 +3,7 @@ import { useState } from "react";
 import { Link } from "react-router";
 import { errorMessage } from "../../api/errors";
 import type { Proposal, RemedyResult } from "../../api/types";
+import { ConfirmAs } from "../../app/demo/ContinueAs";
 import { ReasonForm } from "../../components/ReasonForm";
 import { moment } from "../../lib/dates";
 import { useDecide, useProposals } from "./api";
@@ -60,6 +61,7 @@ function ProposalLine({ of, onDone }: { of: Proposal; onDone: (result: RemedyRes
         </span>
       </p>
       {of.why_not && <p className="muted">{of.why_not}</p>}
+      {!of.may_decide && (of.incident || of.remedy) && <ConfirmAs to="/ops" />}
       {of.may_decide && (
         <div className="row">
           <Button danger aria-expanded={answer === true} onClick={() => setAnswer(true)}>

@@ -2,6 +2,7 @@ import { CheckCircleOutlined, ClockCircleOutlined, WarningOutlined } from "@ant-
 import { useState } from "react";
 import { Link } from "react-router";
 import type { IncidentDetail, RemedyResult } from "../../api/types";
+import { ConfirmAs } from "../../app/demo/ContinueAs";
 import { ActionButton } from "../../components/ActionButton";
 import { useOperates, useProposals } from "./api";
 import { RemedyForm } from "./RemedyForm";
@@ -27,6 +28,7 @@ export function Remedies({ detail }: { detail: IncidentDetail }) {
     <section className="stack" aria-labelledby="incident-remedies">
       <h2 id="incident-remedies">处置</h2>
       {result && <Outcome of={settled(result, incident)} />}
+      {result?.pending && <ConfirmAs to="/ops" />}
       {error && <p className="ops-error">错误信息：{error}</p>}
       <div className="row">
         {remedies.map((r) => (

@@ -6,7 +6,7 @@ import { Loaded } from "../../components/Loaded";
 import { ReasonForm } from "../../components/ReasonForm";
 import { ActionFields } from "../act/ActionFields";
 import { BatchRun } from "./BatchRun";
-import type { Source } from "./batch";
+import { narrowToStage, type Source } from "./batch";
 import { useBatch, useCreateBatch } from "./batchApi";
 import { defaultReasons, missingInOrder } from "./remedies";
 import "../act/act.css";
@@ -51,8 +51,7 @@ function Order(props: { source?: Source; offers: Remedy[]; only?: Remedy; onMade
   const send = async () => {
     const { target, days } = input;
     const batch = await make.mutateAsync({
-      ...source,
-      ...(stage && { cases: { ...source?.cases, stage } }),
+      ...narrowToStage(source, stage),
       remedy: remedy?.remedy as BatchOrder["remedy"],
       reason: input.reason.trim(),
       ...(target && { target }),

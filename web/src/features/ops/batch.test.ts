@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { casesOf, formatCounts, progress } from "./batch";
+import { casesOf, formatCounts, narrowToStage, progress } from "./batch";
 
 const counts = { total: 0, planned: 0, sent: 0, done: 0, skipped: 0, failed: 0 };
 
@@ -19,4 +19,10 @@ it("selects what a list shows, and never more", () => {
   for (const narrower of [{ mine: true }, { focus: "late" }, { state: "completed" }, { open: "false" }]) {
     expect(casesOf({ kind: "admission", ...narrower })).toBeUndefined();
   }
+});
+
+it("narrows a selection to the chosen stage, and keeps its other filters", () => {
+  const source = { cases: { kind: "admission", unit: "XW-01" } };
+  expect(narrowToStage(source, "decision")).toEqual({ cases: { kind: "admission", unit: "XW-01", stage: "decision" } });
+  expect(narrowToStage(source, undefined)).toStrictEqual({ cases: { kind: "admission", unit: "XW-01" } });
 });

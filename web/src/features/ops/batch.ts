@@ -54,6 +54,11 @@ export function casesOf(filter: object): Source["cases"] {
   return isKnown ? Object.fromEntries(given) : undefined;
 }
 
+/** Returns the part of a selection of cases that stands at a stage, or all of it if no stage is chosen. */
+export function narrowToStage(source?: Source, stage?: string): Source | undefined {
+  return stage ? { ...source, cases: { ...source?.cases, stage } } : source;
+}
+
 /** What happened to a batch, as its history says it. */
 export const historyLabels: Record<string, string> = {
   made: "选定",

@@ -24,6 +24,8 @@ introduction: |
      the next one.
   6. **Be told when a case ends.** Poll [`GET /events`](#/Essentials/events) with `type=case.closed`. Or have that
      event pushed as a signed webhook: [subscribe](#/Essentials/subscribe) with the demo's service account `portal`.
+     The receiver's host must be listed in the setting `GONGZHI_WEBHOOK_HOSTS` when the server starts, and an internal
+     one's network too: `GONGZHI_WEBHOOK_HOSTS=http://127.0.0.1:9000,127.0.0.1/32 make run`.
 
   Each of the essential operations begins with commands. Run them in their order in a new demo (`make run`), from the
   root of the source. They need `curl` 7.82 and `jq`, and [the first](#/Essentials/login) defines the shell functions.

@@ -23,9 +23,9 @@ type player struct {
 	clients    map[string]*apiclient.Client
 	number     string // the number of the current case
 	mismatches []error
-	// meanwhile plays other steps, such as those of other stories, before the clock advances to a moment; nil
-	// if there are none.
-	meanwhile func(to time.Time) error
+	// beforeJump plays the steps that are due before the clock advances; nil if there are none.
+	beforeJump func() error
+	store      CaseReader // nil if the server runs in another process
 }
 
 // Admission runs the demo of admissions, which are departments' applications to have communities do work for them. It
@@ -42,7 +42,7 @@ func newPlayer(ctx context.Context, base string, out io.Writer) *player {
 	return &player{ctx: ctx, base: base, out: out, clients: map[string]*apiclient.Client{}}
 }
 
-// advanceTo runs p.meanwhile, then moves the demo's clock forward to moment (2006-01-02 15:04). It fails if that day
+// advanceTo runs p.beforeJump, then moves the demo's clock forward to moment (2006-01-02 15:04). It fails if that day
 // has already passed.
 func (p *player) advanceTo(moment string) error {
 	to, err := time.ParseInLocation("2006-01-02 15:04", moment, calendar.Zone)
@@ -50,8 +50,8 @@ func (p *player) advanceTo(moment string) error {
 		return err
 	}
 
-	if p.meanwhile != nil {
-		if err := p.meanwhile(to); err != nil {
+	if p.beforeJump != nil {
+		if err := p.beforeJump(); err != nil {
 			return err
 		}
 	}
@@ -120,6 +120,21 @@ func (p *player) getCase() (apiclient.CaseDetail, error) {
 	return c.Case(p.ctx, p.number)
 }
 
+// getTasksAndWaits is getCase for a caller that needs only the tasks and waits. It reads them from the store if it can,
+// since that costs far less than the case's whole page.
+func (p *player) getTasksAndWaits() (d apiclient.CaseDetail, err error) {
+	if p.store == nil {
+		return p.getCase()
+	}
+
+	// The waits are read first, so that the tasks include those that follow a closed wait.
+	if d.Waits, err = p.store.CaseWaits(p.ctx, p.number); err != nil {
+		return d, err
+	}
+	d.Tasks, err = p.store.CaseTasks(p.ctx, p.number)
+	return d, err
+}
+
 // waitForEnd waits until the case has ended, and returns it. what describes the awaited event in a timeout error.
 func (p *player) waitForEnd(what string) (d apiclient.CaseDetail, err error) {
 	err = apiclient.WaitUntil(p.ctx, what, func() (bool, error) {
@@ -144,7 +159,7 @@ func (p *player) expectResult(what, want string) error {
 func (p *player) waitForTask(login, stage string) (task record.Task, err error) {
 	seat := personOf(login).Posts[0]
 	err = apiclient.WaitUntil(p.ctx, stage+"的待办", func() (bool, error) {
-		d, err := p.getCase()
+		d, err := p.getTasksAndWaits()
 		var open bool
 		task, open = d.OpenTask(stage, seat.Unit, seat.Role)
 		return open, err

@@ -26,7 +26,6 @@ func (v *vote) castBallots() error {
 
 	resident := apiclient.New(v.base)
 	paper, receipts := v.paperBallots, 0
-	var last ballot.Receipt
 	for _, l := range letters {
 		choice, votes := choices[l.No]
 		switch {
@@ -39,7 +38,7 @@ func (v *vote) castBallots() error {
 			err = v.castAtDoor(l, choice)
 		default:
 			receipts++
-			err = resident.Post(v.ctx, "/vote/cast", map[string]any{"code": l.Code, "choice": choice}, &last)
+			err = resident.Post(v.ctx, "/vote/cast", map[string]any{"code": l.Code, "choice": choice}, &v.receipt)
 		}
 		if err != nil {
 			return fmt.Errorf("表决票 %s：%w", l.No, err)
@@ -47,7 +46,7 @@ func (v *vote) castBallots() error {
 	}
 
 	v.logf("%d 人表决，其中网上 %d 人", len(choices), receipts)
-	return v.checkReceipt(resident, last)
+	return nil
 }
 
 func (v *vote) waitUntilOpen() error {
@@ -118,8 +117,9 @@ func (v *vote) castAtDoor(l letter, choice ballot.Choice) error {
 	return v.post(v.witness, "/polls/"+v.number+"/door", map[string]any{"voter": l.No, "choice": choice}, nil)
 }
 
-// checkReceipt has a resident check that the ballot is in the ledger.
-func (v *vote) checkReceipt(resident *apiclient.Client, r ballot.Receipt) error {
+// checkReceipt has the last online voter check that the ballot is in the ledger.
+func (v *vote) checkReceipt() error {
+	resident, r := apiclient.New(v.base), v.receipt
 	var proof ballot.Proof
 	err := apiclient.WaitUntil(v.ctx, "回执的证明", func() (bool, error) {
 		err := resident.Get(v.ctx, "/public/polls/"+v.number+"/receipts/"+r.Tracker, &proof)

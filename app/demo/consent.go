@@ -33,6 +33,7 @@ type vote struct {
 	roll         []ballot.Line
 	choices      func(all []letter) map[string]ballot.Choice // returns the choices by letter.No; the others do not vote
 	paperBallots int                                         // how many are cast offline, the last one at the door
+	receipt      ballot.Receipt                              // of the last online ballot
 	outcome      rules.Outcome
 	why          string // the deciding fraction, which the verdict must show
 }
@@ -67,7 +68,7 @@ func Consent(ctx context.Context, base string, out io.Writer) error {
 		clock string
 		then  func(*vote) error
 	}{
-		{"notice", (*vote).castBallots},
+		{"notice", func(v *vote) error { return runSteps(v.castBallots, v.checkReceipt) }},
 		{"voting", (*vote).submitAndConfirmCount},
 		{"opinions", (*vote).settleAndVerify},
 	} {

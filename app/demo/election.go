@@ -322,7 +322,7 @@ func (r *communityElection) organise() error {
 }
 
 func (r *communityElection) chooseOrganisers() error {
-	r.form.Organisers = []string{"示例-池选", "示例-苗一", "示例-苗二", "示例-苗三", "示例-苗四"}
+	r.form.Organisers = []string{personOf(r.organiser).Name, "示例-苗一", "示例-苗二", "示例-苗三", "示例-苗四"}
 	return r.submitForm(r.chair, election.Committee.Name)
 }
 
@@ -380,7 +380,7 @@ func (r *communityElection) arrangeBallot() error {
 		{Name: "第一投票站", Place: r.name + "党群服务中心"},
 	}
 	r.form.Staff = []election.Staffer{
-		{Name: "示例-骆监", Duty: election.Scrutineer},
+		{Name: personOf(r.witness).Name, Duty: election.Scrutineer},
 		{Name: "示例-岑监", Duty: election.Scrutineer},
 		{Name: "示例-苗二", Duty: election.Issuer},
 		{Name: "示例-苗三", Duty: election.Counter},
@@ -480,19 +480,23 @@ func (r *communityElection) postpone() error {
 	return nil
 }
 
-// certify has the street approve the result, and checks the case's result. The street also enters the handover and the
-// supervisors, because the former director has no seat and the case has no clerk.
+// certify has the street approve the result, and checks the case's result. The handover and the supervisors are entered
+// by the director if he has stood again, and otherwise by the street, since the case has no clerk.
 func (r *communityElection) certify() error {
 	if err := r.answer(r.street, election.Review.Name, procedure.Agree, ""); err != nil {
 		return err
 	}
 
-	if err := r.answer(r.street, election.Handover.Name, procedure.Submit, ""); err != nil {
+	login := r.street
+	if slices.ContainsFunc(r.form.People, func(p election.Person) bool { return p.Name == personOf(r.chair).Name }) {
+		login = r.chair
+	}
+	if err := r.answer(login, election.Handover.Name, procedure.Submit, ""); err != nil {
 		return err
 	}
 
-	r.form.Supervisors = []string{"示例-尤监", "示例-许监", "示例-何监"}
-	if err := r.submitForm(r.street, election.Leaders.Name); err != nil {
+	r.form.Supervisors = []string{personOf(r.witness).Name, "示例-许监", "示例-何监"}
+	if err := r.submitForm(login, election.Leaders.Name); err != nil {
 		return err
 	}
 	return r.expectResult(r.name, fmt.Sprintf("新一届居民委员会已产生：应选 %d 人，当选 %[1]d 人", 2+r.members))

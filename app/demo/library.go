@@ -317,7 +317,7 @@ func (w *walk) attachTitled(login, title string) (string, error) {
 
 // fetchAndAnswerNext fetches the case, and answers its next open task on the path, if there is one.
 func (w *walk) fetchAndAnswerNext() error {
-	d, err := w.getCase()
+	d, err := w.getTasksAndWaits()
 	if err != nil {
 		return err
 	}
@@ -393,7 +393,7 @@ func (w *walk) answerAllToday() error {
 	}
 	return apiclient.WaitUntil(w.ctx, "今天的待办", func() (bool, error) {
 		for {
-			d, err := w.getCase()
+			d, err := w.getTasksAndWaits()
 			if err != nil {
 				return false, err
 			}

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/record"
 )
 
 // This file gives the demo a history: it plays five months of scripted cases ("stories") through the API, so that a
@@ -32,7 +33,6 @@ type agenda struct {
 	*player
 	entries  []entry
 	progress io.Writer
-	month    time.Month // the last month that was written to progress
 }
 
 type entry struct {
@@ -40,11 +40,18 @@ type entry struct {
 	do  func() error
 }
 
+// CaseReader is what the past reads from the store. It writes only through the API.
+type CaseReader interface {
+	CaseTasks(ctx context.Context, number string) ([]record.Task, error)
+	CaseWaits(ctx context.Context, number string) ([]record.Wait, error)
+}
+
 // Past plays five months of work on a demo that has just begun at PastFrom, and leaves it at Present with cases
 // in all states. After an interrupted run it only advances to Present and returns an error. A demo at Present
 // or later is left alone.
-func Past(ctx context.Context, base string, progress io.Writer) error {
+func Past(ctx context.Context, base string, store CaseReader, progress io.Writer) error {
 	a := &agenda{progress: progress, player: newPlayer(ctx, base, io.Discard)}
+	a.store = store
 	now, err := a.now()
 	if err != nil || now.Format(time.RFC3339) >= Present {
 		return err
@@ -77,26 +84,22 @@ func (a *agenda) play() error {
 	a.planNewCommunity()
 	a.planSecondPost()
 	a.planServiceAccount()
+	a.planReviewedPurchase()
 	slices.SortStableFunc(a.entries, func(x, y entry) int { return x.day.Compare(y.day) })
-	b := newHomeCareBuyer(a.newStory()) // this story advances the clock itself
-	b.meanwhile = a.runUntil
-	if err := runSteps(b.advanceStep("2026-08-03 09:10"), b.filePurchase, b.playReviews, b.placeNotices); err != nil {
-		return err
-	}
 
-	return errors.Join(append(b.mismatches, a.runUntil(week(lastWeek+1).Start()))...)
-}
-
-// runUntil runs and removes the entries of the days that end before to. It advances the clock to each entry's day.
-func (a *agenda) runUntil(to time.Time) error {
-	for ; len(a.entries) > 0 && a.entries[0].day.End().Before(to); a.entries = a.entries[1:] {
-		e := a.entries[0]
-		if e.day.Month != a.month {
-			a.month = e.day.Month
-			fmt.Fprintf(a.progress, "正在准备演示：%d 月的办件…\n", a.month)
+	var today calendar.Date
+	for _, e := range a.entries {
+		if e.day.Month != today.Month {
+			fmt.Fprintf(a.progress, "正在准备演示：%d 月的办件…\n", e.day.Month)
 		}
-		if err := runSteps(a.advanceStep(e.day.String()+" 10:00"), e.do); err != nil {
-			return fmt.Errorf("%s：%w", e.day, err)
+		if e.day != today {
+			today = e.day
+			if err := a.advanceTo(today.String() + " 10:00"); err != nil {
+				return err
+			}
+		}
+		if err := e.do(); err != nil {
+			return fmt.Errorf("%s：%w", today, err)
 		}
 	}
 	return nil

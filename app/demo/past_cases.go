@@ -377,9 +377,9 @@ func (a *agenda) planDepartureAndRecall() {
 	a.planInWeek(20, a.newStory().fileStep("jd01.jin", recall.Kind, recall.Form{
 		Community: "0101",
 		Received:  week(20),
-		By:        rules.AllVoters,
-		Signed:    260,
-		All:       2400,
+		By:        rules.HouseholdReps,
+		Signed:    360,
+		All:       huaiyinHouseholds,
 		People:    []recall.Person{{Name: "示例-江岸", Office: rules.Member}},
 		Reasons:   "分管的账目一年没有公开。",
 		Serving:   4,

@@ -10,7 +10,11 @@ import (
 
 // This file plans an election and a purchase that begin and end within the demo's past.
 
-// planFinishedElection plans the election of 槐荫社区's committee. planDepartureAndRecall goes on with two of its members.
+// huaiyinHouseholds is the number of households of 槐荫社区, in its polls, its election and its recall.
+const huaiyinHouseholds = 1640
+
+// planFinishedElection plans the election of 槐荫社区's committee, in which the sitting director is elected again.
+// planDepartureAndRecall goes on with two of its members.
 func (a *agenda) planFinishedElection() {
 	day := mustParseDate("2026-06-28") // a Sunday
 	votes := func(name string, n int64) rules.Votes { return rules.Votes{Name: "示例-" + name, For: n} }
@@ -22,20 +26,20 @@ func (a *agenda) planFinishedElection() {
 		organiser: "sq0101.song",
 		witness:   "sq0101.zhong",
 		mode:      rules.HouseholdReps,
-		voters:    120,
+		voters:    huaiyinHouseholds,
 		members:   3,
 		ballot:    1,
 		form:      election.Form{Community: "0101", Term: 7, Day: day, Chooser: election.Representatives},
 	}
 	r.sheet = rules.CountSheet{
-		Issued:   104,
-		Returned: 102,
+		Issued:   1186,
+		Returned: 1172,
 		Offices: []rules.OfficeCount{
-			{Office: rules.Chair, Votes: []rules.Votes{votes("沈安", 71), votes("韩平", 28)}},
-			{Office: rules.ViceChair, Votes: []rules.Votes{votes("丁原", 64), votes("白桦", 35)}},
+			{Office: rules.Chair, Votes: []rules.Votes{votes("陶槐", 816), votes("韩平", 322)}},
+			{Office: rules.ViceChair, Votes: []rules.Votes{votes("丁原", 735), votes("白桦", 402)}},
 			{
 				Office: rules.Member,
-				Votes:  []rules.Votes{votes("苏兰", 88), votes("海平", 79), votes("江岸", 66), votes("范亮", 41)},
+				Votes:  []rules.Votes{votes("苏兰", 1011), votes("海平", 908), votes("江岸", 758), votes("范亮", 471)},
 			},
 		},
 	}
@@ -97,5 +101,5 @@ func (a *agenda) planFinishedPurchase() {
 	a.planInWeek(18, b.answerStep(purchase.Opinion.Name, procedure.Satisfied, "", directors[0]),
 		func() error { return b.recordWork(1, week(17)) },
 		func() error { return b.acceptMilestone(1, week(18), contracts.Judged{Verdict: contracts.Passed}) }, pay,
-		b.answerStep(purchase.Archive.Name, procedure.Submit, "巡访 60 位老人，满意率 95%。", buyerLogin))
+		b.answerStep(purchase.Archive.Name, procedure.Submit, "巡访 60 位老人，满意率 95%。", buyerLogin), b.placeNotices)
 }

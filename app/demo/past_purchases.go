@@ -69,6 +69,20 @@ func (a *agenda) planDisputedPurchase() {
 	a.planInWeek(20, currentPlayer.inquiryStep(careProvider, "法定节假日是否供餐？"))
 }
 
+// planReviewedPurchase plans a purchase that has passed its reviews, and whose invitation is still to be published.
+func (a *agenda) planReviewedPurchase() {
+	b := newHomeCareBuyer(a.newStory())
+	a.planInWeek(16, b.fileStep(buyerLogin, purchase.Kind, b.form),
+		b.answerStep(purchase.Voices.Name, procedure.Agree, "", directors[:len(b.form.Communities)]...))
+
+	b.fillNeed(week(17))
+	b.form.Rhythm = "half_yearly"
+	a.planInWeek(18, b.attachStep(buyerLogin, purchase.Need.Name, procedure.Submit, b.form),
+		b.answerStep(purchase.Funding.Name, procedure.Accept, "", financeLogin),
+		b.attachStep("jd01.rong", purchase.Counsel.Name, procedure.Agree, nil),
+		b.answerStep(purchase.Review.Name, procedure.Agree, "需求完整，评审办法没有歧视性条款。", "jd01.ren"), b.placeNotices)
+}
+
 // planGrants plans a call for projects that has funded one, and a call that has just been filed.
 func (a *agenda) planGrants() {
 	f := grant.Form{

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io"
 	"strings"
-	"time"
 
 	"gongzhi/calendar"
 	"gongzhi/internal/apiclient"
@@ -58,7 +57,7 @@ func Purchase(ctx context.Context, base string, out io.Writer) error {
 		return fmt.Errorf("采购意向要提前 30 日公开，演示须从 8 月开始：gongzhi up --demo --now %s：%w",
 			PurchaseFrom, err)
 	}
-	p.meanwhile = func(time.Time) error { return p.placeNotices() }
+	p.beforeJump = p.placeNotices
 	err := runSteps(b.expectOverlongServiceRefused, b.filePurchase, b.playReviews, b.inviteAndOpenOffers,
 		b.evaluateAndAward, b.playChallenge, b.signContract, b.readContract, b.playService, b.evaluateAndArchive)
 	return errors.Join(append(p.mismatches, err)...)

@@ -137,7 +137,7 @@ func (u *up) serve(ctx context.Context, out io.Writer, log *slog.Logger, started
 
 	announce := func() { u.announce(ctx, out, system, time.Since(started)) }
 	if u.playing.Load() {
-		go u.playPast(ctx, out, system.Addr, system.Base, announce)
+		go u.playPast(ctx, out, system, announce)
 	} else {
 		announce()
 	}

@@ -64,12 +64,13 @@ func (u *up) prepareDemo(ctx context.Context, databaseURL string) (_ *app.Demo, 
 
 // playPast creates the demonstration's past cases through the running API, and then calls announce, so that the
 // address is printed last.
-func (u *up) playPast(ctx context.Context, out io.Writer, addr, base string, announce func()) {
+func (u *up) playPast(ctx context.Context, out io.Writer, system *app.App, announce func()) {
+	addr := system.Addr
 	if host, port, _ := net.SplitHostPort(addr); net.ParseIP(host).IsUnspecified() {
 		addr = net.JoinHostPort("127.0.0.1", port)
 	}
 	began := time.Now()
-	err := demo.Past(ctx, "http://"+addr+base, out)
+	err := demo.Past(ctx, "http://"+addr+system.Base, system.Store.Reader(), out)
 	u.playing.Store(false)
 
 	switch {

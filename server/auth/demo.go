@@ -12,6 +12,9 @@ import (
 // is not. The program learns it from the mark that a database gets while it is empty, and keeps for ever.
 func (s *Service) IsFictional() bool { return s.Demo && s.DemoPassword != "" }
 
+// isPlayingPast reports whether the fictional district is still creating its past cases.
+func (s *Service) isPlayingPast() bool { return s.IsFictional() && s.DemoBusy != nil && s.DemoBusy() }
+
 // listDemoAccounts lists the demonstration's accounts with their password. Elsewhere it returns not found.
 func (s *Service) listDemoAccounts(ctx context.Context, _ *rest.None) (*rest.Reply[[]DemoAccount], error) {
 	if !s.IsFictional() {
@@ -38,7 +41,7 @@ func (s *Service) listDemoAccounts(ctx context.Context, _ *rest.None) (*rest.Rep
 			Role:     post.Role,
 			RoleName: post.Title(),
 			Password: s.DemoPassword,
-			Busy:     s.DemoBusy != nil && s.DemoBusy(),
+			Busy:     s.isPlayingPast(),
 		})
 	}
 

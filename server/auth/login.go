@@ -376,8 +376,13 @@ func (s *Service) setPassword(ctx context.Context, who *access.Principal, passwo
 	return &rest.Done{}, s.updatePendingSetup(ctx)
 }
 
-// Hash hashes a password for the store. It waits while too many others are being hashed.
+// Hash hashes a password for the store. It waits while too many others are being hashed. The passwords that the
+// fictional district sets while it plays its past are published, and get a cheap hash.
 func (s *Service) Hash(ctx context.Context, password string) (string, error) {
+	if s.isPlayingPast() {
+		return HashPublished(password)
+	}
+
 	select {
 	case s.hasher.slots <- struct{}{}:
 		defer func() { <-s.hasher.slots }()

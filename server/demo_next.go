@@ -14,8 +14,8 @@ import (
 	"gongzhi/server/rest"
 )
 
-// NextTurn says how a visitor of the fictional district takes a case further. It is empty if the case has ended, or
-// if it waits for neither a person who can act nor a time.
+// NextTurn says how a visitor of the fictional district takes a case further. It is empty if the case has ended or
+// is suspended, or if it waits for neither a person who can act nor a time.
 type NextTurn struct {
 	Person *auth.UserRef `json:"person,omitempty" doc:"a person who can act on the case now"`
 	Task   string        `json:"task,omitempty" doc:"the id of that person's task"`
@@ -31,6 +31,9 @@ func (s *Server) getNextTurn(ctx context.Context, in *rest.CasePath) (*rest.Repl
 	loaded, err := s.Cases.Load(ctx, in.Number)
 	if err != nil {
 		return nil, err
+	}
+	if loaded.Case.Suspended != nil {
+		return rest.Answer(NextTurn{}), nil
 	}
 	if err := s.Cases.Lists.FillExpected(ctx, loaded.Tasks); err != nil {
 		return nil, err

@@ -69,6 +69,14 @@ func TestAnOptionalTaskIsNobodysTurn(t *testing.T) {
 	require.WithinDuration(t, until, *turn.Until, 0)
 }
 
+func TestASuspendedCaseIsNobodysTurn(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	w.Record(servertest.SampleNumber, procedure.CaseSuspended, procedure.Suspended{Since: w.Now})
+
+	require.Zero(t, servertest.ReadOK[server.NextTurn](t, w.As("clerk").Do(http.MethodGet, nextTurnPath, nil)))
+}
+
 func TestTheNextPersonIsNotTheApplicant(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t, servertest.FiledBy("colleague"))

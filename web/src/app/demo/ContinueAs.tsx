@@ -5,15 +5,31 @@ import { api } from "../../api/client";
 import { keys } from "../../api/keys";
 import { useRead } from "../../components/useRead";
 import { moment } from "../../lib/dates";
-import { useMe } from "../session";
+import { useMe, useSignOut } from "../session";
 import { inspector } from "./entrances";
 import { stopFor, useFastForward } from "./fastForward";
 import { useEnter } from "./useEnter";
 import "./demo.css";
 
 /** Lets a visitor of the fictional district take a case further. Elsewhere it shows nothing. */
-export function ContinueAs({ number }: { number: string }) {
-  return useMe().fictional ? <Strip number={number} /> : null;
+export function ContinueAs({ number, hasEnded }: { number: string; hasEnded: boolean }) {
+  if (!useMe().fictional) {
+    return null;
+  }
+  return hasEnded ? <Ended /> : <Strip number={number} />;
+}
+
+function Ended() {
+  const signOut = useSignOut();
+  return (
+    <section className="demo-strip" aria-label="演练">
+      <b>演练</b>
+      <Button onClick={() => void signOut()}>演示首页</Button>
+      <span lang="en" className="muted">
+        This case is finished. Go back to the first page for the other tours.
+      </span>
+    </section>
+  );
 }
 
 function Strip({ number }: { number: string }) {

@@ -23,7 +23,7 @@ export function DemoClock() {
     return null;
   }
   const next = clock.next;
-  const why = next ? `下一期限：${moment(next.at)} ${next.title ?? ""} ${next.case ?? ""}` : "暂无后续期限";
+  const why = next ? `下一期限：${moment(next.at)}` : "暂无后续期限";
   const label = next ? "快进到下一个期限" : "快进一天";
   const choose = (day: Day) => {
     setChoosing(false);

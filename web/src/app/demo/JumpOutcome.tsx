@@ -37,7 +37,8 @@ export function JumpOutcome({ days, cases, english }: Props) {
         </h2>
         {cases.length > 0 && (
           <p>
-            <b className="text-late">{red} 件亮红牌</b>，{escalated > 0 && `${escalated} 件上报上级，`}
+            涉及 {cases.length} 件：<b className="text-late">{red} 件亮红牌</b>，
+            {escalated > 0 && `${escalated} 件上报上级，`}
             <b className="text-soon">{soon} 件临近期限</b>。
           </p>
         )}

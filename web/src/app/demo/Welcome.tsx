@@ -5,6 +5,7 @@ import { Link } from "react-router";
 import type { DemoAccount, RemindedCase } from "../../api/types";
 import { SiteFooter } from "../../components/SiteFooter";
 import { useNextPage } from "../../features/login/useNextPage";
+import { withBase } from "../../lib/base";
 import { AccountList } from "./AccountList";
 import { entrances, leader } from "./entrances";
 import { JumpOutcome } from "./JumpOutcome";
@@ -72,6 +73,7 @@ export default function Welcome({ accounts }: { accounts: DemoAccount[] }) {
           <Button type="link" disabled={preparing} onClick={() => enter.mutate(leader)}>
             以领导身份查看 As a leader
           </Button>
+          <a href={withBase("/bs")}>居民报事 As a resident</a>
           <Button type="link" onClick={() => setListing(true)}>
             全部 {accounts.length} 个账号 All accounts
           </Button>

@@ -32,7 +32,7 @@ export const entrances = [
     form: sampleAdmission,
     note: {
       hint: "申请已填好。提交后，可在办件页逐个以办理人的身份继续。",
-      english: "The form is filled in. Submit it (提交), then continue as each official in turn.",
+      english: "The form is filled in. Submit it (提交申请, at the bottom), then continue as each official in turn.",
     },
   },
   {
@@ -54,7 +54,8 @@ export const entrances = [
     to: "/ops",
     note: {
       hint: "勾选办件，再点催办或改派。",
-      english: "Tick a case, then remind its holder (催办) or give it to somebody else (改派).",
+      english:
+        "Tick a case, then remind its holder (催办) or give it to somebody else (改派). Preview (预览), and confirm (确认).",
     },
   },
 ];

@@ -49,7 +49,7 @@ export function Summary({ detail }: { detail: CaseDetail }) {
         />
         {detail.abridged ? <Abridged detail={detail} /> : <StageBar detail={detail} />}
       </div>
-      <ContinueAs number={detail.case.number} />
+      <ContinueAs number={detail.case.number} hasEnded={Boolean(detail.case.closed_at)} />
     </section>
   );
 }

@@ -65,8 +65,6 @@ type Procedure struct {
 	Summary  string   `json:"summary"`  // one sentence for the catalogue
 	Duration string   `json:"duration"` // how long by law, in words
 	Prepare  []string `json:"prepare"`  // what to have at hand
-	// Start is the button that leads to its form: 拒绝一项工作; empty: 填写申请.
-	Start string `json:"start,omitempty"`
 	// Elsewhere describes how other places do it. It is background only, binds nobody here and is printed on no form.
 	Elsewhere []string `json:"elsewhere,omitempty"`
 

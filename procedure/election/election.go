@@ -543,7 +543,6 @@ func declareToday() procedure.Procedure {
 
 		ExOfficio: []procedure.Role{procedure.StreetOffice},
 
-		Start: "部署社区选举",
 		Withdrawal: procedure.Withdrawal{
 			Sealed:    Roll.Name,
 			SealedToo: Count.Name,

@@ -291,7 +291,6 @@ func declareToday() procedure.Procedure {
 		Initiator: procedure.StreetOffice,
 		Pauses:    procedure.PurchaseOffice,
 		Readers:   procedure.FinanceRoles(),
-		Start:     "申请购买服务",
 		Ends:      map[procedure.CaseState]string{procedure.Revoked: "合同解除", procedure.Rejected: "不再采购"},
 		Withdrawal: procedure.Withdrawal{
 			Sealed:    Result,

@@ -116,7 +116,6 @@ var declared = procedure.Procedure{
 	Pauses:    procedure.AdmissionOffice,
 	AtOnce:    true,
 	Refuses:   true,
-	Start:     "拒绝一项工作",
 	Stages:    []procedure.Stage{OfficeKnows, SupervisionKnows, DepartmentKnows, Response, Ruling},
 	Graph:     flowchart,
 	Elsewhere: []string{

@@ -49,7 +49,6 @@ func (s *Service) listProcedures(ctx context.Context, _ *rest.None) (*rest.Reply
 			Summary:  p.Summary,
 			Duration: p.Duration,
 			Prepare:  p.Prepare,
-			Start:    p.Start,
 			Refuses:  p.Refuses,
 			Unused:   slices.Contains(unused, s.Cases.Groups[p.Kind]),
 		}

@@ -17,7 +17,6 @@ type ProcedureCard struct {
 	NoticeList bool           `json:"notice_list,omitempty" doc:"whether the notices of its cases can be printed as one list (公示名单)"`
 	PayoutList bool           `json:"payout_list,omitempty" doc:"whether the payments of its cases can be exported as one list (发放表)"`
 	MayStart   bool           `json:"may_start"`
-	Start      string         `json:"start,omitempty" doc:"the button that leads to its form"`
 	Refuses    bool           `json:"refuses,omitempty" doc:"whether a community uses this procedure to refuse work that is on no list"`
 	MayPrepare bool           `json:"may_prepare,omitempty" doc:"whether the session is an assistant, and can fill it in for the first of posts to submit"`
 	WhyNot     string         `json:"why_not,omitempty"`

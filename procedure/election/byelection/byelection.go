@@ -115,7 +115,6 @@ func declareToday() procedure.Procedure {
 		ExOfficio: []procedure.Role{procedure.StreetOffice, procedure.CommunityDirector},
 
 		Pauses: procedure.StreetOffice,
-		Start:  "发起补选",
 		FieldRules: procedure.FieldRules{
 			Fixed:    []string{procedure.ClerksField},
 			Early:    []string{"day"},

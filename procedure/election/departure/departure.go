@@ -146,7 +146,6 @@ func declareToday() procedure.Procedure {
 		ExOfficio: []procedure.Role{procedure.StreetOffice},
 
 		Pauses:      procedure.StreetOffice,
-		Start:       "登记辞职或职务终止",
 		EndsOffices: true,
 		Withdrawal:  procedure.Withdrawal{Sealed: Adopt.Name, SealedWhy: "辞职已审议，无法撤回。"},
 		Stages:      []procedure.Stage{Adopt, Verify, Change},

@@ -109,7 +109,6 @@ func declareToday() procedure.Procedure {
 		Initiator:  procedure.StreetOffice,
 		Pauses:     procedure.StreetOffice,
 		Children:   []procedure.Kind{party.Kind, election.Kind},
-		Start:      "批量部署社区选举",
 		Stages:     []procedure.Stage{Again, Conclude},
 		Graph:      flowchart,
 		Schema:     schema,

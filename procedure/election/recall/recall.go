@@ -192,7 +192,6 @@ func declareToday() procedure.Procedure {
 		ExOfficio: []procedure.Role{procedure.StreetOffice},
 
 		Pauses:     procedure.StreetOffice,
-		Start:      "登记罢免要求",
 		Withdrawal: procedure.Withdrawal{Sealed: Count.Name, SealedWhy: "居民已投票，罢免要求不得撤回。"},
 		Stages: slices.Concat([]procedure.Stage{
 			Check, Defence, Call, MoveDay, Vacated, Merged, Count,

@@ -90,7 +90,6 @@ func Postponements() procedure.Procedure {
 		Version:   1,
 		Name:      "换届延期",
 		Prefix:    "YQ",
-		Start:     "请示延期",
 		Pack:      election.PackID,
 		Summary:   "一个或多个社区无法在任期届满前换届的，由街道请示，区政府批准。在任期内改期的，请在选举办件中变更选举日。",
 		Duration:  "区政府 10 个工作日内批复",

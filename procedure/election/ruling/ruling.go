@@ -184,7 +184,6 @@ func Complaints() procedure.Procedure {
 	p.Kind = electing.Complaint
 	p.Name = "选举结果申诉"
 	p.Prefix = "XS"
-	p.Start = "登记申诉"
 	p.Summary = "居民对换届选举或补选结果有异议的，可向街道或区级机关书面申诉，选举办结后仍可提出。处理期间结果仍然有效。备案后自查发现登记有误的，也通过本事项更正。"
 	p.Duration = "收到后 30 日内作出处理决定；不服的，15 日内向上一级申请复核"
 	p.Prepare = []string{"书面申诉及收到日期", "申诉人的姓名和电话"}
@@ -205,7 +204,6 @@ func Annulments() procedure.Procedure {
 	p.Kind = electing.Annulment
 	p.Name = "认定选举无效"
 	p.Prefix = "WX"
-	p.Start = "发起无效认定"
 	p.Summary = "街道或区级机关发现选举违反程序的，认定整个选举、部分职务的选举或个别人员的当选无效；备案、办结后仍可认定。"
 	p.Duration = "认定无效后 30 日内重新选举"
 	p.Prepare = []string{"涉及的社区和选举", "查明的事实"}

@@ -439,7 +439,6 @@ func declareToday() procedure.Procedure {
 		Initiator: procedure.StreetOffice,
 		Readers:   procedure.FinanceRoles(),
 		Pauses:    procedure.StreetOffice,
-		Start:     "征集公益项目",
 		Ends:      map[procedure.CaseState]string{procedure.Rejected: "没有资助"},
 		Withdrawal: procedure.Withdrawal{
 			Sealed:    Result.Name, // a case that skips it is irrevocable once its projects begin

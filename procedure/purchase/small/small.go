@@ -438,7 +438,6 @@ func declareToday() procedure.Procedure {
 		Prefix:     purchasing.SmallPrefix,
 		Pack:       purchase.PackID,
 		Initiator:  procedure.StreetOffice,
-		Start:      "申请小额采购",
 		Requesters: requesters,
 		Readers:    procedure.FinanceRoles(),
 		Ends:       map[procedure.CaseState]string{procedure.Revoked: "合同解除", procedure.Cancelled: "批准后撤销"},

@@ -226,8 +226,8 @@ func (a *Activities) planPeople(ctx context.Context, req PlanRequest, plan *Plan
 }
 
 // replaceVacant returns holders with the unit's head in place of each vacant post, if the seat has OrHead. A duty of
-// the district may have moved to another unit. So it goes to a head only if no unit has anybody for it or, where every
-// unit signs, if the term of his unit's post has not ended.
+// the district may have moved to another unit. So it goes to a head only while the term of his unit's post lasts
+// and, unless every unit signs, only if no unit has anybody for it.
 func (a *Activities) replaceVacant(
 	ctx context.Context, req PlanRequest, holders []procedure.Holder,
 ) ([]procedure.Holder, error) {
@@ -251,7 +251,7 @@ func (a *Activities) replaceVacant(
 		if err != nil {
 			return nil, fmt.Errorf("head of %s: %w", post.Unit, err)
 		}
-		if mayHaveMoved && eachSigns && !h.IsSame(post) {
+		if mayHaveMoved && !h.IsSame(post) {
 			switch isInTerm, err := a.Directory.IsInTerm(ctx, post, day); {
 			case err != nil:
 				return nil, fmt.Errorf("term of %s: %w", post.Unit, err)

@@ -47,6 +47,7 @@ func TestTheHeadOfAUnitThatHasLostADutyGetsNoTask(t *testing.T) {
 	}{
 		"the duty has moved":       {procedure.Any, "former", "held", clerk},
 		"no unit has anybody":      {procedure.Any, "vacant", "former", head},
+		"no unit has the duty":     {procedure.Any, "former", "former", clerk},
 		"a former member":          {procedure.All, "former", "held", clerk},
 		"a member without a clerk": {procedure.All, "vacant", "held", head},
 	} {

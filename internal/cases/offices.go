@@ -73,16 +73,16 @@ func (s *Service) findHeadOfVacantPost(
 	return &head, nil
 }
 
-// hasDutyMoved reports whether a vacant post had a duty of the district that its unit has lost. Where every unit
-// signs, that is so once the post's term has ended, and otherwise if another unit has somebody for the duty.
+// hasDutyMoved reports whether a vacant post had a duty of the district that its unit has lost. That is so once
+// the post's term has ended and, unless every unit signs, also if another unit has somebody for the duty.
 func (s *Service) hasDutyMoved(
 	ctx context.Context, seating procedure.Seating, seat procedure.Seat, post procedure.Holder,
 ) (bool, error) {
 	if seat.Where != procedure.AtDistrict || seat.EveryUnit {
 		return false, nil
 	}
-	if seating.Sign != procedure.Single && seating.Sign != procedure.Any {
-		isInTerm, err := s.People.IsInTerm(ctx, post, seating.Day)
+	eachSigns := seating.Sign != procedure.Single && seating.Sign != procedure.Any
+	if isInTerm, err := s.People.IsInTerm(ctx, post, seating.Day); err != nil || !isInTerm || eachSigns {
 		return !isInTerm, err
 	}
 

@@ -67,7 +67,13 @@ func TestTheHeadTakesOverFromAVacantPostIfSilenceEndsTheStage(t *testing.T) {
 	}
 	heldElsewhere := func(w *workplace) { w.appoint("li", "district", post.Role) }
 	eachSigns := func(w *workplace) { w.stage("review").Sign = procedure.Collect }
-	rule.gives(&head, "no unit has anybody for the duty", ofDistrict)
-	rule.gives(nil, "the duty has moved", ofDistrict, heldElsewhere)
+	inTerm := func(w *workplace) {
+		w.appoint("qian", post.Unit, post.Role)
+		w.disabled = append(w.disabled, "qian")
+	}
+	rule.gives(&head, "the account of the duty's only holder is disabled", ofDistrict, inTerm)
+	rule.gives(nil, "no unit has the duty any more", ofDistrict)
+	rule.gives(nil, "another unit has somebody for it", ofDistrict, inTerm, heldElsewhere)
+	rule.gives(&head, "each unit signs for itself", ofDistrict, inTerm, heldElsewhere, eachSigns)
 	rule.gives(nil, "the unit is no longer among those that sign", ofDistrict, eachSigns)
 }

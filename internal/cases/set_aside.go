@@ -68,6 +68,17 @@ func (s *Service) addSetAsideArguments(ctx context.Context, loaded Loaded, comma
 		if err != nil {
 			return err
 		}
+
+		isDuty := post.Role.IsDistrictRole() && post.Role != procedure.DepartmentClerk
+		if isDuty && !h.IsSame(post) {
+			switch isInTerm, err := s.People.IsInTerm(ctx, post, s.Clock.Today()); {
+			case err != nil:
+				return err
+			case !isInTerm: // the unit has lost the duty
+				continue
+			}
+		}
+
 		if !h.IsMissing() && !h.IsHeldBy(by) && !slices.ContainsFunc(command.AlsoTo, h.IsSame) {
 			command.AlsoTo = append(command.AlsoTo, h)
 		}

@@ -214,14 +214,15 @@ func (p workplacePeople) Holders(_ context.Context, q procedure.HolderQuery) (ho
 	return holders, nil
 }
 
-func (p workplacePeople) IsInTerm(ctx context.Context, h procedure.Holder, day string) (bool, error) {
-	people, err := p.Incumbents(ctx, h, day)
-	return len(people) > 0, err
+func (p workplacePeople) IsInTerm(_ context.Context, h procedure.Holder, day string) (bool, error) {
+	holds := func(post record.Post) bool { return access.ConfersRights(post, h, p.w.units) }
+	return len(p.w.postsOn(day, holds)) > 0, nil
 }
 
 func (p workplacePeople) Incumbents(ctx context.Context, h procedure.Holder, day string) ([]procedure.Person, error) {
 	holds := func(post record.Post) bool {
-		return access.ConfersRights(post, h, p.w.units) && (h.User == "" || h.User == post.User)
+		isAsked := h.User == "" || h.User == post.User
+		return isAsked && access.ConfersRights(post, h, p.w.units) && !slices.Contains(p.w.disabled, post.User)
 	}
 	var people []procedure.Person
 	for _, post := range p.w.postsOn(day, holds) {

@@ -62,22 +62,22 @@ func (r *Reader) CasesWithStandIns(ctx context.Context, after string, limit int)
 
 // CasesOfChangedStaff lists the cases with a task at any post of a user who has changed: the audit log has an entry
 // about his posts or his account since a moment, or one of his terms has begun or ended between then and day. A head
-// may hold the tasks of his office.
+// may hold the tasks of his office or post.
 func (r *Reader) CasesOfChangedStaff(
 	ctx context.Context, since time.Time, day, after string, limit int,
 ) ([]string, error) {
 	kinds := []record.AuditKind{record.AuditPost, record.AuditAccount}
-	heads := db.Map(procedure.OwnLevels(), procedure.HeadAt)
+	heads := append(db.Map(procedure.OwnLevels(), procedure.HeadAt), procedure.PartySecretary)
 	first := calendar.DateOf(since).String()
 	// The audit log has no index of times, so it is read backwards to the last older entry.
 	return db.Gather(r.db.Read(ctx), "the cases of changed staff", db.ScanText, `WITH changed AS MATERIALIZED (
-			SELECT unit, role, office, user_id FROM posts WHERE user_id IN (
+			SELECT unit, role, user_id FROM posts WHERE user_id IN (
 				SELECT thing FROM deeds WHERE kind IN ? AND seq > coalesce((SELECT seq FROM deeds WHERE at < ? ORDER BY seq DESC LIMIT 1), 0)
 				UNION SELECT user_id FROM posts WHERE from_day > ? AND from_day <= ? OR to_day >= ? AND to_day < ?)
 		), found AS MATERIALIZED (
 			SELECT case_number FROM changed CROSS JOIN tasks`+r.indexedBy("tasks_holder")+`
 			WHERE open = TRUE AND state = 'open' AND holder_unit = changed.unit AND (holder_role = changed.role OR holder_user = changed.user_id
-				OR holder_role LIKE 'office.%' OR changed.office <> '' AND holder_role IN ?)
+				OR holder_role LIKE 'office.%' OR holder_role IN ?)
 		) SELECT DISTINCT case_number FROM found WHERE case_number > ? ORDER BY case_number LIMIT ?`,
 		kinds, db.Micros(since), first, day, first, day, heads, after, limit)
 }

@@ -51,7 +51,6 @@ func testReseatingLists(t *testing.T, bundle storetest.Bundle) {
 		Role: procedure.AdmissionOffice,
 		From: day,
 	}))
-	storetest.Exec(t, bundle, "UPDATE posts SET office = '综合科'")
 	require.Equal(t, []string{marked, missing}, list(bundle.CasesOfFilledPosts(ctx, day, "", 9)))
 	require.Equal(t, []string{missing}, list(bundle.CasesOfFilledPosts(ctx, day, marked, 9)))
 	require.Empty(t, list(bundle.CasesOfFilledPosts(ctx, "2026-08-31", "", 9)))

@@ -2,6 +2,7 @@ package cases
 
 import (
 	"context"
+	"slices"
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -9,11 +10,11 @@ import (
 
 // An office (科室) is a section within an organisational unit. While it has no members, the head of the unit handles
 // its tasks. This file moves tasks between the two as the office loses or gains members. The head also takes over
-// from a post that falls vacant, if silence would end its task.
+// from a post that falls vacant, if silence would end its task, until a successor is appointed.
 
-// findOfficeMove returns the head for a task whose office has lost its last member, and the office for a task that
-// is with the head or his substitute although a member can act. Otherwise it returns nil. A task that was handed on
-// stays where it is.
+// findOfficeMove returns the head for a task whose office has lost its last member, and the office or post for a
+// task that is with the head or his substitute although somebody in it can act. Otherwise it returns nil. A task that
+// was handed on stays where it is.
 func (loaded Loaded) findOfficeMove(
 	ctx context.Context, seating procedure.Seating, t record.Task,
 ) (*procedure.Holder, error) {
@@ -37,16 +38,34 @@ func (loaded Loaded) findOfficeMove(
 
 	// the head has added a signer, or has opened the stage himself
 	hasBegun := t.State != record.TaskOpen || stage.Amends != nil
-	if hasBegun || !asked.Role.StandsInFor(stage.Seat.Role) {
+	post, standsIn := loaded.findPostBehindHead(stage, asked)
+	if hasBegun || !standsIn {
 		return nil, nil
 	}
-	office := asked.InRole(stage.Seat.Role)
-	vacant, why, err := seating.Check(ctx, office, office.Unit)
+
+	seated, _ := loaded.postsInRound(t)
+	isInPost := func(h procedure.Holder) bool { return h.Unit == post.Unit && h.Role == post.Role }
+	if slices.ContainsFunc(seated, isInPost) {
+		return nil, nil // nobody signs twice
+	}
+	vacant, why, err := seating.Check(ctx, post, post.Unit)
 	if err != nil || vacant || why != "" {
 		return nil, err
 	}
 
-	return &office, nil
+	return &post, nil
+}
+
+// findPostBehindHead returns the office or post that a stage asks in the unit of asked, and whether asked is a head
+// who stands in for it.
+func (loaded Loaded) findPostBehindHead(stage procedure.Stage, asked procedure.Holder) (procedure.Holder, bool) {
+	role := loaded.proc.SeatOf(stage, loaded.Case.InitiatorRole).Role
+	if loaded.proc.Refuses && role == procedure.DepartmentClerk && asked.Role == procedure.StreetHead {
+		role = procedure.StreetOffice // it answers for a street that has assigned the work
+	}
+
+	hasFallen := stage.FallsToHead() && asked.User == "" && slices.Contains(role.Heads(), asked.Role)
+	return asked.InRole(role), hasFallen || asked.Role.StandsInFor(role)
 }
 
 // findHeadOfVacantPost returns the head for a task whose post is vacant, if its stage FallsToHead. Otherwise it

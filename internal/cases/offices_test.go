@@ -77,3 +77,30 @@ func TestTheHeadTakesOverFromAVacantPostIfSilenceEndsTheStage(t *testing.T) {
 	rule.gives(&head, "each unit signs for itself", ofDistrict, inTerm, heldElsewhere, eachSigns)
 	rule.gives(nil, "the unit is no longer among those that sign", ofDistrict, eachSigns)
 }
+
+func TestASuccessorTakesOverFromTheHead(t *testing.T) {
+	t.Parallel()
+	post := streetOffice().InRole(procedure.StreetParty)
+	head := post.InRole(procedure.StreetHead)
+	appointed := func(w *workplace) { w.appoint("wang", post.Unit, post.Role) }
+	rule := serviceRuleOf(t, func(w *workplace) (*procedure.Holder, error) {
+		loaded := w.load(t, "sun")
+		return loaded.findOfficeMove(t.Context(), w.service.newSeating(loaded, "review", w.service.People), *w.review())
+	}, func(w *workplace) {
+		w.stage("review").Silence = procedure.Noted
+		w.stage("review").Seat.Role, w.review().Holder = post.Role, head
+	})
+
+	rule.gives(nil, "the post is still vacant")
+	rule.gives(&post, "somebody is appointed", appointed)
+	rule.gives(nil, "he is a party", appointed, func(w *workplace) { w.nameParty(procedure.Party{User: "wang"}) })
+	rule.gives(nil, "the task was handed to the head", appointed, func(w *workplace) { w.review().Seat = &post })
+	rule.gives(nil, "the head is asked by name", appointed, func(w *workplace) { w.review().Holder.User = "zhao" })
+	rule.gives(nil, "no task of the stage falls to a head", appointed, func(w *workplace) {
+		w.stage("review").Silence = procedure.Duty
+	})
+	rule.gives(new(post.InRole(procedure.StreetOffice)), "a street answers a refusal", func(w *workplace) {
+		w.grant.Refuses, w.stage("review").Seat.Role = true, procedure.DepartmentClerk
+	})
+	rule.gives(nil, "the post has a task of its own", appointed, func(w *workplace) { w.open("review", post) })
+}

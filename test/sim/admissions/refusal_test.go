@@ -136,6 +136,14 @@ func TestARefusalReachesTheHeadOrWaitsForSomebody(t *testing.T) {
 		for _, c := range []*sim.Case{before, after} {
 			require.True(t, head.Get("/tasks?box=todo").Must().Mentions(c.Number))
 		}
+
+		clerk := w.Appoint(sim.StatisticsBureau, procedure.DepartmentClerk)
+		for _, c := range []*sim.Case{before, after} {
+			require.True(t, clerk.Get("/tasks?box=todo").Must().Mentions(c.Number))
+			require.False(t, head.Get("/tasks?box=todo").Must().Mentions(c.Number))
+		}
+
+		sim.DismissAll(w, sim.StatisticsBureau, procedure.DepartmentClerk)
 		passWorkingDays(w, 4)
 		requireTold(t, "请停止布置", head)
 

@@ -3,6 +3,7 @@ package cases
 import (
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -39,8 +40,8 @@ type AwaitedPerson struct {
 	For  string `json:"for,omitempty" doc:"the name of the holder whom the person represents (代理)"`
 }
 
-// Awaited returns, by task id, who has the open ones of some tasks, whose cases the session must be able to see. The
-// number of its queries does not grow with the tasks. Only staff learn names, so it is empty for anybody else.
+// Awaited returns, by task id, who has the open ones of some tasks, whose cases the session must be able to see. Only
+// staff learn names, so it is empty for anybody else.
 func (s *Service) Awaited(ctx context.Context, tasks []record.Task) (map[string]*Awaited, error) {
 	who := access.From(ctx)
 	tasks = slicex.Filter(tasks, func(t record.Task) bool { return t.Unfinished() && !t.Unreadable })
@@ -57,14 +58,8 @@ func (s *Service) Awaited(ctx context.Context, tasks []record.Task) (map[string]
 		return nil, err
 	}
 
-	recused := map[string][]string{}
-	for _, t := range reminded {
-		if t.IsLeftToColleagues(t.Case, s.ProcedureOfTask(t.Task)) {
-			recused[t.ID] = []string{t.Case.Initiator}
-		}
-	}
 	now := s.Clock.Now()
-	allNews, err := s.Inbox.TaskNews(ctx, tasks, recused, now)
+	allNews, err := s.loadTaskNews(ctx, reminded, now)
 	if err != nil {
 		return nil, err
 	}
@@ -88,6 +83,54 @@ func (s *Service) Awaited(ctx context.Context, tasks []record.Task) (map[string]
 		all[t.ID] = a
 	}
 	return all, nil
+}
+
+// loadTaskNews returns, by task id, the people of some tasks without the recused ones, and what they were sent. A task
+// whose only holder is recused gets reassigned, so only the cases of tasks with several people are loaded. That happens
+// once a day and after each event, which spares a list a query for each row.
+func (s *Service) loadTaskNews(
+	ctx context.Context, tasks []notify.RemindedTask, now time.Time,
+) (map[string]notify.TaskNews, error) {
+	recused := map[string][]string{}
+	for _, t := range tasks {
+		if t.IsLeftToColleagues(t.Case, s.ProcedureOfTask(t.Task)) {
+			recused[t.ID] = []string{t.Case.Initiator}
+		}
+	}
+	plain := slicex.Map(tasks, func(t notify.RemindedTask) record.Task { return t.Task })
+	all, err := s.Inbox.TaskNews(ctx, plain, recused, now)
+	if err != nil {
+		return nil, err
+	}
+
+	staffing := s.newCachedStaffing()
+	var withRecused []record.Task
+	for _, t := range tasks {
+		if len(all[t.ID].People) < 2 {
+			continue
+		}
+
+		version := [2]any{VersionOf(t.Case), s.Clock.Today()}
+		recusals, err := s.recusals.Load(ctx, now, t.Case.Number, version, func() ([]taskRecusal, error) {
+			return s.loadRecusals(ctx, t.Case.Number)
+		})
+		if err != nil {
+			return nil, err
+		}
+		own := slicex.Filter(recusals, func(r taskRecusal) bool { return r.task == t.ID })
+		if err := s.addRecusedUsers(ctx, recused, own, staffing); err != nil {
+			return nil, err
+		}
+
+		isRecused := func(p notify.Person) bool { return slices.Contains(recused[t.ID], p.User) }
+		if slices.ContainsFunc(all[t.ID].People, isRecused) {
+			withRecused = append(withRecused, t.Task)
+		}
+	}
+
+	narrowed, err := s.Inbox.TaskNews(ctx, withRecused, recused, now)
+	maps.Copy(all, narrowed)
+	return all, err
 }
 
 // AddAwaited sets Awaited of the rows of a list of cases, for the task that each row shows.

@@ -69,7 +69,8 @@ type Service struct {
 
 	pinnedRules pinnedCache
 	authors     Cache[[]money.Author]
-	swept       Cache[struct{}] // see sweepReadyTasks
+	recusals    Cache[[]taskRecusal] // see loadTaskNews
+	swept       Cache[struct{}]      // see sweepReadyTasks
 	// wordOnlyTemplates holds the answers of isWordOnly by document.TemplateVersion, which never changes.
 	wordOnlyTemplates sync.Map
 	// hasDebt holds whether the end of a case has left a debt.

@@ -59,6 +59,10 @@ type cachedStaffing struct {
 	people map[procedure.Holder][]procedure.Person
 }
 
+func (s *Service) newCachedStaffing() *cachedStaffing {
+	return &cachedStaffing{Staffing: s.People, people: map[procedure.Holder][]procedure.Person{}}
+}
+
 // Incumbents returns the people who hold a post. The cache ignores day, so use one cachedStaffing for one day only.
 func (c *cachedStaffing) Incumbents(ctx context.Context, h procedure.Holder, day string) ([]procedure.Person, error) {
 	if people, known := c.people[h]; known {

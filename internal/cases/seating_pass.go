@@ -166,8 +166,7 @@ type seatingPass struct {
 }
 
 func (s *Service) newSeatingPass() *seatingPass {
-	staffing := &cachedStaffing{Staffing: s.People, people: map[procedure.Holder][]procedure.Person{}}
-	return &seatingPass{service: s, staffing: staffing, compared: map[string]bool{}}
+	return &seatingPass{service: s, staffing: s.newCachedStaffing(), compared: map[string]bool{}}
 }
 
 // compareList compares the cases that follow position. It returns the last case that it began, or "" at

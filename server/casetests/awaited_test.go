@@ -64,6 +64,25 @@ func TestAnUnmannedTaskSaysWhy(t *testing.T) {
 	require.Zero(t, vacant.Reminders.Next)
 }
 
+func TestARecusedHolderIsNotAwaited(t *testing.T) {
+	t.Parallel()
+	w := withParty(t, procedure.Party{Name: "示例-李四", Unit: "XW-CZ"})
+	clerk := w.As("clerk")
+
+	onPage := readAwaited(t, w, clerk)
+	require.Equal(t, "示例-王五", onPage.Who)
+	require.True(t, onPage.MayUrge)
+
+	rows := servertest.ReadOK[record.Page[cases.CaseRow]](t, clerk.Do(http.MethodGet, "/cases", nil))
+	require.Equal(t, onPage, rows.Items[0].Awaited)
+
+	w.Hires("namesake", "示例-李四", "XW-CZ", procedure.AdmissionMember)
+	w.Leaves("colleague")
+	onlyParties := readAwaited(t, w, clerk)
+	require.Equal(t, "recused", onlyParties.Nobody)
+	require.False(t, onlyParties.MayUrge)
+}
+
 func TestAnotherSystemLearnsNoName(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t, servertest.WithSystems(""))

@@ -102,7 +102,7 @@ func testSharedMessage(t *testing.T, b storetest.Bundle) {
 		}
 
 		shared := m
-		shared.Source = first + "+2"
+		shared.Source = first + "+" + second
 		shared.Shares = first
 		shared.Task = second
 		require.NoError(t, b.QueueMessages(t.Context(), []notify.Message{m, shared}))
@@ -118,6 +118,7 @@ func testSharedMessage(t *testing.T, b storetest.Bundle) {
 		mails := claim(t, b, tick())
 		require.Len(t, mails, 1)
 		require.Equal(t, want, mails[0].Task)
+		requireToldByMail(t, b, number)
 	}
 
 	require.Equal(t, []string{"opened", "opened"}, messagesOf(t, b, "li"), "one for each case")

@@ -46,3 +46,49 @@ func testTaskNews(t *testing.T, b storetest.Bundle) {
 	require.Zero(t, second.CountReminders())
 	require.Zero(t, second.Arrivals())
 }
+
+// testNewsAcrossCases: one message of no case announces the tasks of several cases, and each of them says so.
+func testNewsAcrossCases(t *testing.T, b storetest.Bundle) {
+	staff(t, b)
+	require.NoError(t, b.SaveNotifyChoice(t.Context(), "li", mailing()))
+	numbers := []string{"XW-ZR-2026-001", "XW-ZR-2026-002"}
+
+	var messages []notify.Message
+	for _, number := range numbers {
+		s := storetest.NewScript(number)
+		messages = append(messages, notify.Message{
+			Source: s.Task(storetest.Office, 3),
+			Shares: "closed-review.2026-09-01",
+			Kind:   notify.Opened,
+			At:     storetest.Now,
+			To:     storetest.Office,
+		})
+		storetest.AppendAll(t, b, s)
+	}
+	storetest.Exec(t, b, "DELETE FROM outbox")
+	require.NoError(t, b.QueueMessages(t.Context(), messages))
+	fanOut(t, b, tick())
+
+	require.Equal(t, []string{"opened"}, messagesOf(t, b, "li"))
+	for _, number := range numbers {
+		requireToldByMail(t, b, number)
+	}
+}
+
+// requireToldByMail checks that each open task of a case, if the office had it, says that its mail is on the way.
+func requireToldByMail(t *testing.T, b storetest.Bundle, number string) {
+	t.Helper()
+	tasks, err := b.OpenTasksOf(t.Context(), []string{number})
+	require.NoError(t, err)
+	require.NotEmpty(t, tasks)
+	for i := range tasks {
+		tasks[i].Holder = storetest.Office
+	}
+
+	news, err := b.TaskNews(t.Context(), tasks, nil, storetest.Now)
+	require.NoError(t, err)
+	for _, task := range tasks {
+		require.Equal(t, notify.Arrivals{Waiting: []notify.Channel{notify.Mail}}, news[task.ID].Arrivals(), task.ID)
+		require.Zero(t, news[task.ID].CountReminders())
+	}
+}

@@ -199,6 +199,7 @@ func runSuite(t *testing.T, url func(testing.TB) string) {
 		"Notify/Deputies":             testFanOutDeputies,
 		"Notify/Channels":             testFanOutChannels,
 		"Notify/Claim":                testClaim,
+		"Notify/NewsAcrossCases":      testNewsAcrossCases,
 		"Notify/TaskNews":             testTaskNews,
 		"Notify/Lost":                 testClaimLost,
 		"Notify/Overtaken":            testClaimOvertaken,

@@ -12,7 +12,7 @@ import (
 // Reminders sums up the messages about an open task to the people who have it now.
 type Reminders struct {
 	Count    int       `json:"count" doc:"the number of reminders so far: those of the deadline, daily digests that list the task, and 催办"`
-	Reach    string    `json:"reach" enum:"none,inapp,outside,sending,failed" doc:"the state of the last message on each channel. none: no message was about this task alone; inapp: it is only in the console; outside: an external channel has taken it; sending: none has yet; failed: an external channel has failed, and may be trying again"`
+	Reach    string    `json:"reach" enum:"none,inapp,outside,sending,failed" doc:"the state of the last message on each channel. none: no message has told them of the task; inapp: it is only in the console; outside: an external channel has taken it; sending: none has yet; failed: an external channel has failed, and may be trying again"`
 	Channels string    `json:"channels" doc:"the same in Chinese: 仅站内, 站内和企业微信, or 仅站内，邮件未送达; empty without a message"`
 	Next     time.Time `json:"next,omitzero" doc:"the time by which the system reminds again; absent if it plans no reminder"`
 }

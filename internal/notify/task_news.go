@@ -122,7 +122,9 @@ func (n TaskNews) nextAlarm(t RemindedTask, cal *calendar.Calendar, now time.Tim
 
 	warned := Warnings{}
 	for _, d := range n.Deliveries {
-		warned.Add(d, cal)
+		if d.Channel == InApp { // as in the fan-out
+			warned.Add(d, cal)
+		}
 	}
 
 	for _, alarm := range alarms {

@@ -2,7 +2,9 @@ package notifystore
 
 import (
 	"context"
+	"database/sql"
 	"fmt"
+	"maps"
 	"slices"
 	"time"
 
@@ -28,12 +30,19 @@ const withAllChannels = `deliveries AS inapp CROSS JOIN deliveries AS sent
 
 const selectAboutTasks = `SELECT sent.* FROM ` + withAllChannels + ` AND inapp.task IN ?`
 
-// selectDigestsSince selects the daily digests of some users from a moment on. The subquery spares reading their
+// selectOfUsersSince selects at least the deliveries to some users from a moment on. The subquery spares reading their
 // older messages.
-const selectDigestsSince = `SELECT sent.* FROM users CROSS JOIN ` + withAllChannels + `
-	AND users.id IN ? AND inapp.user_id = users.id AND inapp.kind = 'daily' AND inapp.n > coalesce((
+const selectOfUsersSince = `SELECT sent.* FROM users CROSS JOIN ` + withAllChannels + `
+	AND users.id IN ? AND inapp.user_id = users.id AND inapp.n > coalesce((
 		SELECT n FROM deliveries WHERE user_id = users.id AND channel = 'inapp' AND kind = 'daily' AND at < ?
 		ORDER BY n DESC LIMIT 1), 0)`
+
+// selectAnnouncements selects the messages that the opening of some tasks has caused. The source of such a message is
+// the task's id, which may follow that of an adjacent task and a plus sign. The range has the sources that
+// begin with the case's number and a separator.
+const selectAnnouncements = `SELECT tasks.id, outbox.body FROM tasks CROSS JOIN outbox WHERE tasks.id IN ?
+	AND outbox.source > tasks.case_number AND outbox.source < tasks.case_number || '0'
+	AND (outbox.source = tasks.id OR outbox.source LIKE '%+' || tasks.id)`
 
 // TaskNews returns, by task id, who gets the messages about open tasks at a moment, and what they have been sent.
 // recused has, by task id, the users who must stay out of it.
@@ -70,7 +79,15 @@ func (r *Reader) TaskNews(
 		if err != nil {
 			return nil, err
 		}
-		addToNews(all, ids, append(sent, digests...))
+		shared, err := readSharedSources(tx, ids)
+		if err != nil {
+			return nil, err
+		}
+		ofOthers, err := readSharedDeliveries(tx, shared, all)
+		if err != nil {
+			return nil, err
+		}
+		addToNews(all, ids, shared, slices.Concat(sent, digests, ofOthers))
 	}
 	return all, nil
 }
@@ -83,7 +100,70 @@ func readDailyDigests(tx *gorm.DB, users []string, tasks []record.Task) ([]notif
 
 	first := slices.MinFunc(tasks, func(a, b record.Task) int { return a.OpenedAt.Compare(b.OpenedAt) })
 	users = slices.Compact(slices.Sorted(slices.Values(users)))
-	return readDeliveries(tx, selectDigestsSince, db.Padded(users), db.Micros(first.OpenedAt))
+	const selectDigests = selectOfUsersSince + ` AND inapp.kind = 'daily'`
+	return readDeliveries(tx, selectDigests, db.Padded(users), db.Micros(first.OpenedAt))
+}
+
+// sharedSource is the message that has announced several tasks at once: see notify.Message.Shares.
+type sharedSource struct {
+	kase  string // empty if the tasks may belong to several cases
+	at    time.Time
+	tasks []string
+}
+
+// readSharedSources returns, by their source, the shared messages that announce some tasks.
+func readSharedSources(tx *gorm.DB, ids []string) (map[string]sharedSource, error) {
+	shared := map[string]sharedSource{}
+	scan := func(rows *sql.Rows) error {
+		var id, body string
+		if err := rows.Scan(&id, &body); err != nil {
+			return err
+		}
+
+		// the fan-out reports a message that cannot be read
+		if m, err := db.Decode[notify.Message](body); err == nil && m.Shares != "" {
+			shared[m.Shares] = sharedSource{kase: m.Case, at: m.At, tasks: append(shared[m.Shares].tasks, id)}
+		}
+		return nil
+	}
+
+	err := db.Each(tx, scan, selectAnnouncements, []any{db.Padded(ids)})
+	return shared, db.Wrap(err, "read how tasks were announced")
+}
+
+// readSharedDeliveries returns at least the deliveries of some shared messages to the people of their tasks. A message
+// of several cases is shared for one day.
+func readSharedDeliveries(
+	tx *gorm.DB, shared map[string]sharedSource, all map[string]notify.TaskNews,
+) (deliveries []notify.Delivery, err error) {
+	var numbers, users []string
+	var days []int64
+	for _, s := range shared {
+		if s.kase != "" {
+			numbers = append(numbers, s.kase)
+			continue
+		}
+
+		days = append(days, db.Micros(calendar.DateOf(s.at).Start()))
+		for _, id := range s.tasks {
+			for _, p := range all[id].People {
+				users = record.AppendOnce(users, p.User)
+			}
+		}
+	}
+
+	sources := slices.Sorted(maps.Keys(shared))
+	if len(numbers) > 0 {
+		const ofCases = `SELECT * FROM deliveries WHERE case_number IN ? AND source IN ? ORDER BY n`
+		deliveries, err = readDeliveries(tx, ofCases, db.Padded(numbers), db.Padded(sources))
+	}
+	if err != nil || len(users) == 0 {
+		return deliveries, err
+	}
+
+	const ofNoCase = selectOfUsersSince + ` AND inapp.source IN ?`
+	more, err := readDeliveries(tx, ofNoCase, db.Padded(users), slices.Min(days), db.Padded(sources))
+	return append(deliveries, more...), err
 }
 
 func readDeliveries(tx *gorm.DB, query string, args ...any) ([]notify.Delivery, error) {
@@ -95,10 +175,12 @@ func readDeliveries(tx *gorm.DB, query string, args ...any) ([]notify.Delivery, 
 }
 
 // addToNews adds each delivery to the news of those of some tasks that it is about.
-func addToNews(all map[string]notify.TaskNews, ids []string, deliveries []notify.Delivery) {
+func addToNews(
+	all map[string]notify.TaskNews, ids []string, shared map[string]sharedSource, deliveries []notify.Delivery,
+) {
 	slices.SortStableFunc(deliveries, func(a, b notify.Delivery) int { return a.At.Compare(b.At) })
 	for _, d := range deliveries {
-		about := []string{d.Task}
+		about := append([]string{d.Task}, shared[d.Message.SharedSource()].tasks...)
 		if d.Kind == notify.Daily {
 			about = d.Message.ListedTasks()
 		}

@@ -39,6 +39,10 @@ type ArchiveFile struct {
 	// Label marks a confidential attachment. The index of an export, which a redaction keeps, has it in place of Name
 	// and What, and the content is stored as an attachment, which a redaction removes.
 	Label string `json:"-"`
+	// Private marks an attachment that not every reader of the case sees. A redacted export shows no trace of it.
+	Private bool `json:"-"`
+	// HasPrivateFields marks the link to a case that may have such attachments.
+	HasPrivateFields bool `json:"-"`
 	// Case is the number of the case that Content comes from. It may be empty for the archive's own case.
 	Case string `json:"-"`
 	// Sensitive lists the texts of this entry that are blacked out with the names.
@@ -142,6 +146,11 @@ func (s *Service) archiveAttachments(
 		return err
 	}
 
+	private, err := loaded.proc.Hidden(nil)
+	if err != nil {
+		return err
+	}
+
 	for _, e := range events {
 		if len(e.Files) == 0 {
 			continue
@@ -160,6 +169,7 @@ func (s *Service) archiveAttachments(
 			paper := s.newArchiveFile(loaded, f)
 			paper.What = text
 			paper.At, paper.By = e.At, e.Actor
+			paper.Private = isAttachmentHidden(f, loaded.withheldEventFiles(e, private), private)
 			if f.Field != "" { // the name of its file may be that of a person
 				paper.Label = fieldTitle(loaded.proc, f.Field)
 				paper.What = "「" + paper.Label + "」" + text
@@ -208,17 +218,23 @@ func (s *Service) archiveChildCases(ctx context.Context, loaded Loaded, list *Ar
 	}
 
 	for _, c := range family.Children {
-		title := c.KindName + " " + c.Number
-		list.Add(title, ArchiveFile{
-			Name: c.KindName,
-			What: cmp.Or(c.NotedResult(), "正在办理"),
-			At:   c.StartedAt,
-			Link: CasePage(c.Number, ""),
-		})
 		of, err := s.loadForReading(ctx, c.Number)
 		if err != nil {
 			return err
 		}
+		private, err := of.proc.Private()
+		if err != nil {
+			return err
+		}
+
+		title := c.KindName + " " + c.Number
+		list.Add(title, ArchiveFile{
+			Name:             c.KindName,
+			What:             cmp.Or(c.NotedResult(), "正在办理"),
+			At:               c.StartedAt,
+			Link:             CasePage(c.Number, ""),
+			HasPrivateFields: len(private) > 0,
+		})
 		if err := s.archiveAttachments(ctx, of, list, func(procedure.Stage) string { return title }); err != nil {
 			return err
 		}

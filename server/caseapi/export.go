@@ -262,6 +262,16 @@ func (s *Service) addAttachmentFiles(
 		index = fmt.Appendf(index, "保密字段因保存期满而删除的，记在 %s 中。\n", archive.Sensitive)
 	}
 
+	parts, private, mayHavePrivate := splitPrivate(parts)
+	if mayHavePrivate || len(export.Private) > 0 {
+		index = fmt.Appendf(index, "保密的附件（如有）及其目录在 %s 中。\n", archive.PrivatePapers)
+		if err := attachments.add(archive.PrivatePapers, func(w io.Writer) error {
+			return writePrivatePapers(ctx, w, private)
+		}); err != nil {
+			return err
+		}
+	}
+
 	n, size := 0, 0
 	for _, part := range parts {
 		index = fmt.Appendf(index, "\n%s\n", part.Title)
@@ -303,7 +313,7 @@ func (s *Service) addAttachmentFiles(
 
 			if !archive.IsAttachment(name) {
 				files[name] = content
-			} else if err := attachments.add(name, content); err != nil {
+			} else if err := attachments.addBytes(name, content); err != nil {
 				return err
 			}
 

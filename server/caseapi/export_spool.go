@@ -31,18 +31,36 @@ func newSpool() (*spool, error) {
 	return &spool{File: f, attachments: map[string]archive.Attachment{}}, nil
 }
 
-// add appends content to the temporary file, and registers a reader for it in s.attachments under name.
-func (s *spool) add(name string, content []byte) error {
-	start, size := s.size, int64(len(content))
-	if _, err := s.Write(content); err != nil {
-		return fmt.Errorf("write a temporary file: %w", err)
+// Write appends to the temporary file. It returns archive.ErrTooLarge beyond archive.MaxBytes.
+func (s *spool) Write(content []byte) (int, error) {
+	s.size += int64(len(content))
+	if s.size > archive.MaxBytes {
+		return 0, archive.ErrTooLarge
 	}
-	s.size += size
-	if size > largeAttachment {
-		runtime.GC() // the next one reuses the pages of those before
+	if len(content) > largeAttachment {
+		defer runtime.GC() // the next one reuses the pages of those before
 	}
+	return s.File.Write(content)
+}
+
+// add registers a reader in s.attachments under name for what write appends to the temporary file.
+func (s *spool) add(name string, write func(io.Writer) error) error {
+	start := s.size
+	if err := write(s); err != nil {
+		return err
+	}
+
+	size := s.size - start
 	s.attachments[name] = func() (io.ReadCloser, error) {
 		return io.NopCloser(io.NewSectionReader(s, start, size)), nil
 	}
 	return nil
+}
+
+// addBytes is add for content that is in memory.
+func (s *spool) addBytes(name string, content []byte) error {
+	return s.add(name, func(w io.Writer) error {
+		_, err := w.Write(content)
+		return err
+	})
 }

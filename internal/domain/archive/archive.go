@@ -30,6 +30,9 @@ const (
 	// Sensitive has the names of those whom the case concerns or a roll lists, and the lines of private opinions, for
 	// BlackOut. It is absent if there are none and the form has no private fields.
 	Sensitive = "保密内容.txt"
+	// PrivatePapers is a zip file of the private attachments. The proof lists every file, so it is there whenever the
+	// form has private fields, even if it is empty.
+	PrivatePapers = Papers + "保密附件.zip"
 
 	proofFile = "证明.json"
 )

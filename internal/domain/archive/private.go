@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"maps"
+	"path"
 	"regexp"
 	"slices"
 	"strings"
@@ -12,11 +13,15 @@ import (
 
 // Redaction keeps the number of characters and all that surrounds them. So Sign gathers the private members of a form
 // at its start, and pads them with spaces to one length, even if there are none. BlackOut redacts the members, with
-// their names, and the spaces.
+// their names, and the spaces. The ids of the attachments that came with a form are treated in the same way, because
+// they would tell the number of private ones.
 
 // formStart matches the start of a form object in the JSON files. The keys are those of the application (form), of a
 // correction (fields), and of the values that the workflow received (facts).
 var formStart = regexp.MustCompile(`"(?:form|fields|facts)":\s*\{`)
+
+// takesUploads matches an event with which private attachments may have come: the first, and any with a form.
+var takesUploads = regexp.MustCompile(`"seq":1,|` + formStart.String())
 
 // memberName matches the name of an object's member, up to its value.
 var memberName = regexp.MustCompile(`"([^"\\]+)": *`)
@@ -28,8 +33,10 @@ const (
 	leastPadding = 64
 )
 
-// padding matches the spaces that pad has added.
-var padding = regexp.MustCompile(strings.Repeat(" ", leastPadding) + "+")
+// padding matches the spaces that pad has added, and the ids of attachments before them.
+var padding = regexp.MustCompile(
+	`(?:"(?:files|attachments)":(?:null|\[[^\]]*\]),?)?` + strings.Repeat(" ", leastPadding) + "+",
+)
 
 // findForms returns the byte ranges of the JSON form objects in text. It does not use a JSON decoder, because a text
 // that was redacted before is no longer valid JSON.
@@ -79,19 +86,30 @@ func (a *Archive) padTexts() {
 
 	a.Texts[Sensitive] = pad(a.Texts[Sensitive], formBlock)
 	for name, text := range a.Texts {
-		if !strings.HasSuffix(name, "json") {
-			continue
+		switch path.Ext(name) {
+		case ".json":
+			a.Texts[name] = padObject(padForms(text, fields), []string{"attachments"}, formBlock)
+		case ".ndjson":
+			events := bytes.Split(text, []byte("\n"))
+			for i, event := range events {
+				if takesUploads.Match(event) {
+					events[i] = padObject(padForms(event, fields), []string{"files"}, formBlock)
+				}
+			}
+			a.Texts[name] = bytes.Join(events, []byte("\n"))
 		}
-
-		var padded []byte
-		copied := 0
-		for _, form := range findForms(text) {
-			padded = append(padded, text[copied:form[0]]...)
-			padded = append(padded, padObject(text[form[0]:form[1]], fields, formBlock)...)
-			copied = form[1]
-		}
-		a.Texts[name] = append(padded, text[copied:]...)
 	}
+}
+
+// padForms returns text with each of its forms padded.
+func padForms(text []byte, fields []string) (padded []byte) {
+	copied := 0
+	for _, form := range findForms(text) {
+		padded = append(padded, text[copied:form[0]]...)
+		padded = append(padded, padObject(text[form[0]:form[1]], fields, formBlock)...)
+		copied = form[1]
+	}
+	return append(padded, text[copied:]...)
 }
 
 // pad returns text with spaces up to a multiple of block characters.

@@ -34,10 +34,14 @@ func TestPrivateFieldsAreBlackedOutWhereverTheyStand(t *testing.T) {
 // digests matches the hashes, salts and signature of a proof.
 var digests = regexp.MustCompile(`[0-9A-Za-z+/]{43,}`)
 
-// blackedOutFiles returns the files of a redacted archive with this form, and its proof without the digests.
-func blackedOutFiles(t *testing.T, form, sensitive string) map[string]string {
-	event := `{"seq":1,"fields":` + form + `,"hash":"` + fmt.Sprintf("%x", sha256.Sum256([]byte(form))) + `"}`
-	filing, err := json.MarshalIndent(map[string]json.RawMessage{"form": []byte(form)}, "", "  ")
+// blackedOutFiles returns the files of a redacted archive with this form and these ids of uploads, and its proof
+// without the digests.
+func blackedOutFiles(t *testing.T, form, sensitive string, uploads ...string) map[string]string {
+	event := fmt.Sprintf(`{"seq":1,"fields":%s,"hash":"%x"}`, form, sha256.Sum256([]byte(form)))
+	if len(uploads) > 0 {
+		event = strings.Replace(event, `"hash"`, `"files":["`+strings.Join(uploads, `","`)+`"],"hash"`, 1)
+	}
+	filing, err := json.MarshalIndent(map[string]any{"form": json.RawMessage(form), "attachments": uploads}, "", "  ")
 	require.NoError(t, err)
 	texts := map[string][]byte{
 		"a.ndjson": []byte(event),
@@ -89,6 +93,7 @@ func TestBlackedOutArchivesDoNotDifferByPrivateValues(t *testing.T) {
 			require.Equal(t, want, blackedOutFiles(t, form(members), ""), members)
 		}
 		require.Equal(t, want, blackedOutFiles(t, form(public+`"story":"李四、王五"`), "李四\n王五\n"), "private names")
+		require.Equal(t, want, blackedOutFiles(t, form(public+`"story":["a","b"]`), "", "a", "b"), "uploads")
 	}
 }
 

@@ -10,7 +10,8 @@ import (
 // purchase.
 
 // mergeFormerCopies returns inBooks without such contracts, and adds their payments to the rows in inCases. No payment
-// is in both rows, since a voucher has always been refused the second time.
+// is in both rows, since a voucher has always been refused the second time. So if both have paid, the money has left
+// twice, and both payments count.
 func mergeFormerCopies(inBooks, inCases []boughtRow) (others []boughtRow) {
 	for _, book := range inBooks {
 		if i := slices.IndexFunc(inCases, book.isFormerCopyOf); i >= 0 {

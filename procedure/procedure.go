@@ -171,6 +171,8 @@ type FieldRules struct {
 	AmountSources map[string][]string `json:"-"`
 	// Invoices are the fields with the numbers of the invoices that a case claims or pays.
 	Invoices []InvoiceField `json:"-"`
+	// Formulas is nil for a built-in procedure.
+	Formulas Formulas `json:"-"`
 	// PeriodicStages are the stages of a definition that are repeated in each period.
 	PeriodicStages []string `json:"-"`
 	// PeriodRuns has the periods of those among them that are certain to be asked in each.

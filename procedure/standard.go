@@ -24,6 +24,15 @@ type Standard struct {
 	ApprovedAt time.Time      `json:"approved_at"`
 	Changes    []AmountChange `json:"changes,omitempty"`
 	Arrears    []Arrear       `json:"arrears,omitempty"`
+	// Replaced has the former formula of each field with new rates: null for one that was typed into each case.
+	Replaced map[string]json.RawMessage `json:"replaced,omitempty"`
+}
+
+// Formulas are those of a definition's form.
+type Formulas interface {
+	// Recompute returns a stored form in which an amount is computed anew, by the rates from before some standards.
+	// These are the latest that the case has adopted, oldest first.
+	Recompute(form json.RawMessage, amount string, undone []Standard) json.RawMessage
 }
 
 // AmountChange is an amount under the old and the new standard, in fen.

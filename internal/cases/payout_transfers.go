@@ -30,6 +30,9 @@ type transfer struct {
 	proof                procedure.Event // that has recorded it
 	returnReport         procedure.Event // that has proposed its return, with the bank's reason
 
+	// decided is the number of events before the task's first transfer. A later standard gives an arrear instead.
+	decided int
+
 	// Of a transfer that repeats a returned one: the day of that return, and the time of its confirmation.
 	dueOn    calendar.Date
 	dueSince time.Time
@@ -116,7 +119,7 @@ func (loaded Loaded) hasFailedSigning(t record.Task) bool {
 func (loaded Loaded) listTransfers(events []procedure.Event, t record.Task) []transfer {
 	now := len(events) - 1
 	due := transfer{task: t, nth: 1, state: payments.Due, made: now, inForce: now, until: len(events)}
-	due.answered = len(events)
+	due.answered, due.decided = len(events), len(events)
 	all := []transfer{due}
 	if t.Unfinished() {
 		all[0].day, _ = calendar.ParseDate(t.AsOwed().Day) // zero without a deadline
@@ -131,6 +134,8 @@ func (loaded Loaded) listTransfers(events []procedure.Event, t record.Task) []tr
 			due.answered = i
 			all = []transfer{due}
 			all[0].notePaid(events[:i+1], loaded.firstDayPaid(events, t), loaded.findDueTime(events, i, t))
+			due.decided = all[0].inForce + 1
+			all[0].decided = due.decided
 			if repaid := findFormerRepayment(events, t, i); repaid > i {
 				all[0].made, all[0].inForce = repaid, repaid
 			}
@@ -241,10 +246,8 @@ func (loaded Loaded) readSum(events []procedure.Event, tr transfer) money.Sum {
 	}
 
 	period := money.FindPeriod(loaded.proc, events, tr.answered, stage, tr.task.Round)
-	if before, isAdjusted := period.BeforeAdjustment(events[:min(tr.answered, tr.inForce+1)]); isAdjusted {
-		sum := sumAfter(before)
-		sum.IsSuperseded = true
-		return sum
+	if found, exists := period.FindForm(events, tr.decided, max(tr.decided, tr.inForce+1)); exists {
+		return found.Sum
 	}
 
 	sum := sumAfter(tr.withOwnCorrections(events))

@@ -140,50 +140,64 @@ func (f Field) formatValue(n int64) string {
 // the person's cases.
 func (r *formReader) evaluate(ctx context.Context, f Field, form map[string]json.RawMessage) (computedValue, error) {
 	d, c := r.Definition, f.Computed
-	of := slicex.Map(c.Of, func(name string) int64 { return r.values.Get(name).number() })
+	if c.Op != OpCases && c.Op != OpAge {
+		return d.calculate(f, r.values), nil
+	}
+
+	source := r.values.Get(c.Of[0])
 	switch {
-	case c.Op == OpBands:
-		if i := c.matchingBand(r.values); i >= 0 {
-			return computedValue{n: c.Bands[i].Value}, nil
-		}
-		return computedValue{n: missing, why: "不符合任何分档条件"}, nil
-	case c.Op == OpCount:
-		return computedValue{n: int64(len(r.values.Get(c.Of[0]).Rows) + len(r.values.Get(c.Of[0]).Chosen))}, nil
-	case c.Column != "":
-		return computedValue{n: r.values.Get(c.Of[0]).Sum(c.Column)}, nil
-	case c.Op == OpSum:
-		of = slices.DeleteFunc(of, func(n int64) bool { return n == missing })
-	case r.values.Get(c.Of[0]).Is == "":
+	case source.Is == "":
 		return computedValue{n: missing}, nil
 	case c.Op == OpCases:
 		return r.countCases(ctx, f, form[f.Name])
+	}
+
+	born, card := source.Born()
+	if !card {
+		born = solver.DayOf(source.number())
+	}
+	on := solver.DayOf(r.values.Get(FiledOn).number())
+	if d.isUpdatedAt(f.Name, d.Stage(r.who.Stage)) {
+		on = r.today
+	}
+	if n := age(born, on); n >= 0 {
+		return computedValue{n: n}, nil
+	}
+	return computedValue{n: missing, why: d.displayName(c.Of[0]) + "晚于发起当天"}, nil
+}
+
+// calculate is evaluate for a field that depends on the values alone: any but an age and a count of cases.
+func (d *Definition) calculate(f Field, values Values) computedValue {
+	c := f.Computed
+	of := slicex.Map(c.Of, func(name string) int64 { return values.Get(name).number() })
+	switch {
+	case c.Op == OpBands:
+		if i := c.matchingBand(values); i >= 0 {
+			return computedValue{n: c.Bands[i].Value}
+		}
+		return computedValue{n: missing, why: "不符合任何分档条件"}
+	case c.Op == OpCount:
+		return computedValue{n: int64(len(values.Get(c.Of[0]).Rows) + len(values.Get(c.Of[0]).Chosen))}
+	case c.Column != "":
+		return computedValue{n: values.Get(c.Of[0]).Sum(c.Column)}
+	case c.Op == OpSum:
+		of = slices.DeleteFunc(of, func(n int64) bool { return n == missing })
+	case values.Get(c.Of[0]).Is == "":
+		return computedValue{n: missing}
 	case c.Op == OpAfter:
-		return computedValue{n: solver.DayNumber(c.Period.toGap().addTo(solver.DayOf(of[0])))}, nil
-	case c.Op == OpAge:
-		born, card := r.values.Get(c.Of[0]).Born()
-		if !card {
-			born = solver.DayOf(of[0])
-		}
-		on := solver.DayOf(r.values.Get(FiledOn).number())
-		if d.isUpdatedAt(f.Name, d.Stage(r.who.Stage)) {
-			on = r.today
-		}
-		if n := age(born, on); n >= 0 {
-			return computedValue{n: n}, nil
-		}
-		return computedValue{n: missing, why: d.displayName(c.Of[0]) + "晚于发起当天"}, nil
+		return computedValue{n: solver.DayNumber(c.Period.toGap().addTo(solver.DayOf(of[0])))}
 	case of[1] == missing:
-		return computedValue{n: missing}, nil
+		return computedValue{n: missing}
 	case c.Op == OpDays && of[1] < of[0]:
-		return computedValue{n: missing, why: d.displayName(c.Of[1]) + "早于" + d.displayName(c.Of[0])}, nil
+		return computedValue{n: missing, why: d.displayName(c.Of[1]) + "早于" + d.displayName(c.Of[0])}
 	case c.Op == OpDays:
-		return computedValue{n: countDays(of[0], of[1])}, nil
+		return computedValue{n: countDays(of[0], of[1])}
 	case c.Op == OpQuotient && of[1] == 0:
-		return computedValue{n: missing, why: d.displayName(c.Of[1]) + "为 0"}, nil
+		return computedValue{n: missing, why: d.displayName(c.Of[1]) + "为 0"}
 	}
 
 	n, exact := d.arithmeticFunc(f)(of)
-	return computedValue{n: c.capResult(n), rounded: !exact && c.capResult(n) == n}, nil
+	return computedValue{n: c.capResult(n), rounded: !exact && c.capResult(n) == n}
 }
 
 var errNoPersons = errors.New("the intake cannot look up the cases of a person")

@@ -48,7 +48,9 @@ func (d *Definition) compilePeriodRuns(p *procedure.Procedure) {
 			p.PeriodRuns[name] = procedure.PeriodRun{Periods: e, Times: e.Times, From: e.From, Wait: l.Name}
 		}
 		if stage, _ := p.Stage(name); stage.Pays != nil {
-			stage.Pays.IsByPeriod = d.HasPeriodAmounts() && !slices.Contains(stage.Asks, stage.Pays.Amount)
+			isAsked := func(field string) bool { return slices.Contains(stage.Asks, field) }
+			isTypedByPayer := slices.ContainsFunc(d.withSources([]string{stage.Pays.Amount}), isAsked)
+			stage.Pays.IsByPeriod = d.HasPeriodAmounts() && !isTypedByPayer
 		}
 	}
 }

@@ -37,6 +37,7 @@ func Publish(text []byte, district string, kind procedure.Kind, version int) (*P
 	p.Definition = Digest(text)
 	p.Public = d.Public
 	p.Subjects = listNameFields(d.Form)
+	p.Formulas = formulas(d.Form)
 	p.Computed = d.computedFields()
 	if d.Triage != "" {
 		p.Computed = append(p.Computed, d.Triage)

@@ -115,6 +115,49 @@ func (s *NewStandard) Rebased() *Published {
 	return &Published{Definition: &d, Procedure: s.old.Procedure}
 }
 
+// Replaced returns the old formulas of the fields that have new figures.
+func (s *NewStandard) Replaced() map[string]json.RawMessage {
+	all := map[string]json.RawMessage{}
+	for _, name := range s.figures {
+		all[name] = mustMarshal(s.old.Definition.Field(name).Computed)
+	}
+	return all
+}
+
+// formulas are the fields of a form, as procedure.Formulas.
+type formulas []Field
+
+// Recompute keeps an age and a count of cases, which depend on the day of their entry.
+func (fields formulas) Recompute(raw json.RawMessage, amount string, undone []procedure.Standard) json.RawMessage {
+	d := &Definition{Form: slices.Clone(fields)}
+	for _, standard := range slices.Backward(undone) {
+		for name, formula := range standard.Replaced {
+			if i := slices.IndexFunc(d.Form, func(f Field) bool { return f.Name == name }); i >= 0 {
+				d.Form[i].Computed = nil
+				_ = json.Unmarshal(formula, &d.Form[i].Computed) // Replaced has written it
+			}
+		}
+	}
+
+	var form map[string]json.RawMessage
+	_ = json.Unmarshal(raw, &form) // it is a stored form
+	values, needed := d.parseStoredForm(raw), d.withSources([]string{amount})
+	for _, f := range d.Form {
+		isKept := f.Computed == nil || f.op() == OpAge || f.op() == OpCases || values.is(f.Name) == ""
+		if isKept || !slices.Contains(needed, f.Name) {
+			continue
+		}
+		if n := d.calculate(f, values).n; n != missing {
+			value := f.valueOfNumber(n)
+			values, form[f.Name] = values.With(value), mustMarshal(n)
+			if f.Type == procedure.FieldDate {
+				form[f.Name] = mustMarshal(value.Is)
+			}
+		}
+	}
+	return mustMarshal(form)
+}
+
 // IsOnlyChange reports whether the versions differ in nothing else, apart from their format and the help of fields.
 func (s *NewStandard) IsOnlyChange() bool {
 	essence := func(d Definition) Definition {

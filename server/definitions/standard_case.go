@@ -72,6 +72,7 @@ func (s *Service) addStandard(
 		Approver:   *approval.By,
 		ApprovedAt: approval.At,
 		Changes:    t.rerated.Changes(),
+		Replaced:   t.standard.Replaced(),
 	}
 	if standard.Arrears, err = s.findArrears(ctx, t, events, from, approval.Post); err != nil {
 		return err
@@ -90,9 +91,8 @@ func (s *Service) findArrears(ctx context.Context, t *migrationTrial, events []p
 		return s.findUnrecordedArrears(ctx, t, events, from, approver)
 	}
 
-	for _, paid := range money.ListPaid(t.next.Procedure, events, from) {
-		form := procedure.FormBefore(paid.Events, paid.Seq+1)
-		then, err := t.standard.Apply(ctx, s.Cases.FormReads, form, t.filer(), paid.At)
+	for _, paid := range money.ListPaid(t.old.Procedure, events, from) {
+		then, err := t.standard.Apply(ctx, s.Cases.FormReads, paid.Form, t.filer(), paid.At)
 		if err != nil {
 			return nil, err
 		}

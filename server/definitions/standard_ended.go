@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/domain/money"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/slicex"
@@ -79,12 +80,15 @@ func (s *Service) findEndedArrears(
 	}
 
 	var net record.Arrears
+	paid := money.ListPaid(t.old.Procedure, events, m.From)
 	for _, listed := range m.EndedArrears {
 		until := cmp.Or(listed.Until, calendar.DateOf(*t.kase.ClosedAt))
 		if listed.Payment == 0 && m.From.Before(until) { // it also covers the periods of this order
 			listed.Day = calendar.Later(listed.Day, m.From)
 		}
-		if listed.Case == t.kase.Number && !listed.Day.Before(m.From) {
+		isCovered := slices.ContainsFunc(paid, func(p money.Paid) bool { return p.Seq == listed.Payment }) ||
+			(listed.Payment == 0 && !listed.Day.Before(m.From))
+		if listed.Case == t.kase.Number && isCovered {
 			listed.Was, listed.Is = listed.Is, listed.Was
 			net.Add(listed)
 		}

@@ -149,9 +149,98 @@ func (w *World) returnPayments() {
 // countPayments returns what each task has paid, by the record. A correction changes a paid amount only if the payer
 // has typed that, or the procedure is built in. It leaves out admissions, which pay each community a share.
 func (c *Case) countPayments() map[string]int64 {
-	paid, form := map[string]int64{}, c.filedForm
-	forms := map[string]Object{}
-	var replaced []replacedForm
+	paid := map[string]int64{}
+	for _, t := range c.Tasks {
+		amount, pays := c.money().payments[t.Stage]
+		if !pays || t.State != record.TaskDone || t.Answer != procedure.Paid || c.Case.Kind == "admission" {
+			continue
+		}
+		isCorrectable := !c.Procedure.Defined || slices.Contains(c.Stage(t.Stage).Asks, amount)
+		paid[t.ID] = c.amountOf(t, c.formOfTransfer(t, isCorrectable))
+	}
+	return paid
+}
+
+// formOfTransfer returns the form by which a task has paid, with or without the corrections since then.
+func (c *Case) formOfTransfer(t cases.TaskView, isCorrected bool) Object {
+	versions := c.listFormVersions()
+	due := calendar.DateOf(t.OpenedAt)
+	if period := lastDayOfPeriod.FindStringSubmatch(t.Subject); period != nil && t.Stage == "monthly_pay" {
+		last, _ := calendar.ParseDate(period[1])
+		due = last.AddDays(1)
+	}
+
+	// A backdated answer has the form of its day, unless that precedes the task: the case was then written up later.
+	answer := c.findAnswerTo(t)
+	paid := slices.IndexFunc(versions, func(v formVersion) bool {
+		return v.seq > answer || (!t.HappenedOn.Before(due) && v.on.After(t.HappenedOn))
+	})
+	if paid < 0 {
+		paid = len(versions)
+	}
+
+	known := paid
+	if isCorrected {
+		known = len(versions)
+	}
+	if t.Stage != "monthly_pay" {
+		return versions[known-1].form
+	}
+
+	adjusted := slices.IndexFunc(versions[:paid], func(v formVersion) bool { return !v.adjustedOn.Before(due) })
+	if adjusted < 0 {
+		adjusted = paid
+	}
+	return correctMonth(versions[:known], adjusted)
+}
+
+// findAnswerTo returns the number of the event that has last answered a task.
+func (c *Case) findAnswerTo(t cases.TaskView) (seq int64) {
+	for _, e := range c.Events {
+		var a procedure.Answered
+		if e.Type == procedure.TaskAnswered {
+			c.Decode(e.Data, &a)
+		}
+		if a.Task == t.ID {
+			seq = e.Seq
+		}
+	}
+	return seq
+}
+
+// correctMonth returns the form of a 低保 before one of its versions, with the later corrections of its figures.
+func correctMonth(versions []formVersion, next int) Object {
+	form := maps.Clone(versions[next-1].form)
+	for i := next; i < len(versions); i++ {
+		isOfMonth := versions[i].since != 0 && versions[i].since < versions[next].seq
+		for _, field := range []string{"standard", "household", "verified"} {
+			if isOfMonth && isSameValue(form[field], versions[i-1].form[field]) {
+				form[field] = versions[i].form[field]
+			}
+		}
+	}
+
+	standard, _ := form["standard"].(float64)
+	household, _ := form["household"].([]any)
+	income, _ := form["verified"].(float64)
+	form["grant"] = max(standard*float64(len(household))-income, 0)
+	return form
+}
+
+// formVersion is a form, with the event that has brought it.
+type formVersion struct {
+	form  Object
+	seq   int64
+	on    calendar.Date
+	since int64 // of a correction: the event that has entered the wrong value
+	// adjustedOn is set if it has adjusted a 低保: the day of the first attempt at that.
+	adjustedOn calendar.Date
+}
+
+var lastDayOfPeriod = regexp.MustCompile(`^第 \d+ 期（至 (.+)）$`)
+
+func (c *Case) listFormVersions() []formVersion {
+	versions := []formVersion{{form: c.filedForm}}
 	var adjustedOn calendar.Date
 	var last procedure.Answered // of the stages that adjust a 低保 or check that
 	for _, e := range c.Events {
@@ -167,60 +256,22 @@ func (c *Case) countPayments() map[string]int64 {
 			last = a
 		}
 
-		if c.changesForm(e) {
-			former := replacedForm{form: form, on: calendar.DateOf(e.At)}
-			form = nil
-			c.Decode(e.Fields, &form)
-			if adjusts && form["grant"] != former.form["grant"] {
-				former.adjustedOn = adjustedOn
-			}
-			replaced = append(replaced, former)
-		}
-		if a.Task != "" {
-			forms[a.Task] = formOfTransfer(c.TaskByID(a.Task), replaced, form)
-		}
-	}
-
-	for _, t := range c.Tasks {
-		amount, pays := c.money().payments[t.Stage]
-		if !pays || t.State != record.TaskDone || t.Answer != procedure.Paid || c.Case.Kind == "admission" {
+		if !c.changesForm(e) {
 			continue
 		}
-		if !c.Procedure.Defined || slices.Contains(c.Stage(t.Stage).Asks, amount) {
-			forms[t.ID] = form
+		var corrected struct{ Since int64 }
+		if e.Type == procedure.CaseCorrected {
+			c.Decode(e.Data, &corrected)
 		}
-		paid[t.ID] = c.amountOf(t, forms[t.ID])
-	}
-	return paid
-}
 
-// replacedForm is a former version of a form, with the day on which the next one came.
-type replacedForm struct {
-	form Object
-	on   calendar.Date
-	// adjustedOn is set if the next one has adjusted a 低保: the day of the first attempt at that.
-	adjustedOn calendar.Date
-}
-
-var lastDayOfPeriod = regexp.MustCompile(`^第 \d+ 期（至 (.+)）$`)
-
-// formOfTransfer returns the form that stood on the day of a backdated answer, and otherwise the latest one. So it does
-// if that day precedes the task, since the whole case was then written up afterwards. A month of 低保 is due from its
-// end, and no later adjustment counts for it.
-func formOfTransfer(t cases.TaskView, replaced []replacedForm, latest Object) Object {
-	due := calendar.DateOf(t.OpenedAt)
-	if period := lastDayOfPeriod.FindStringSubmatch(t.Subject); period != nil && t.Stage == "monthly_pay" {
-		last, _ := calendar.ParseDate(period[1])
-		due = last.AddDays(1)
-	}
-
-	for _, r := range replaced {
-		isAfterPayment := !t.HappenedOn.Before(due) && r.on.After(t.HappenedOn)
-		if isAfterPayment || !r.adjustedOn.Before(due) {
-			return r.form
+		version := formVersion{seq: e.Seq, on: calendar.DateOf(e.At), since: corrected.Since}
+		c.Decode(e.Fields, &version.form)
+		if adjusts {
+			version.adjustedOn = adjustedOn
 		}
+		versions = append(versions, version)
 	}
-	return latest
+	return versions
 }
 
 // changesForm reports whether the fields of an event are the new form. Other events have fields too, such as the
@@ -283,10 +334,7 @@ func (c *Case) returnAndPayAgain(payer *Actor, t cases.TaskView, fen int64, tall
 		c.gainByCorrection()
 	}
 
-	again := fen
-	if c.Case.Kind != TemplateKind("subsistence") || !isSameValue(returnedForm, c.Form()) {
-		again = c.amountOf(t, c.Form())
-	}
+	again := c.amountOf(t, c.formOfTransfer(t, true))
 	tally = append(tally, Payment{State: "paid", Fen: -fen}, Payment{State: "returned", Fen: fen})
 	c.checkPayments(payer, append(slices.Clone(tally), Payment{State: "due", Fen: again}))
 

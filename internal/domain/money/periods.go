@@ -1,7 +1,6 @@
 package money
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
@@ -9,8 +8,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// A periodic payment has one open task at a time, so several periods may be unpaid when its amount is adjusted. This
-// file finds the day on which each period falls due, and the amount that it has.
+// This file finds the day on which each period of a periodic payment falls due.
 
 // FindFirstDay returns the day from which the periods of a stage count. isKnown is false unless the rounds of the stage
 // are the numbers of these periods, as they are not after the case has begun the periods anew.
@@ -60,6 +58,7 @@ type Period struct {
 
 	proc   *procedure.Procedure
 	amount string
+	day    calendar.Date // of Due if that is its end, and otherwise zero
 }
 
 // FindPeriod returns the period of a stage's round. answered is the index of the round's answer, or the number of
@@ -74,6 +73,7 @@ func FindPeriod(
 	period := Period{proc: &p, amount: stage.Pays.Amount}
 	if first, isKnown := FindFirstDay(p, events[:answered], stage.Name); isKnown {
 		period.Due = p.PeriodRuns[stage.Name].LastDay(first, round).End()
+		period.day = calendar.DateOf(period.Due)
 		return period
 	}
 
@@ -90,61 +90,7 @@ func beginsPeriodAmounts(e procedure.Event) bool {
 	return e.Type == procedure.CaseMigrated && payloadOf[procedure.Migrated](e).BeginsPeriodAmounts
 }
 
-// BeforeAdjustment returns those of some events that decide the period's amount: the ones before the first answer that
-// has changed the amount after the period fell due. An answer that replaces a returned one has the time of that.
-func (period Period) BeforeAdjustment(events []procedure.Event) (_ []procedure.Event, isAdjusted bool) {
-	if period.proc == nil {
-		return events, false
-	}
-
-	var entered time.Time
-	isReturned := false
-	for i, e := range events {
-		if e.Type != procedure.TaskAnswered {
-			continue
-		}
-		answer := Approval{Event: e, Answered: payloadOf[procedure.Answered](e)}
-		stage, _ := period.proc.Stage(answer.Stage)
-		option, _ := stage.Option(answer.Answer)
-
-		if period.isDecidedAt(stage) {
-			if !isReturned {
-				entered = answer.moment().At
-			}
-			isReturned = false
-			changes := formAfter(events[:i+1]).fen(period.amount) != formAfter(events[:i]).fen(period.amount)
-			if changes && entered.After(period.Due) {
-				return events[:i], true
-			}
-		}
-		if stage.IsReviewOf(period.amount) && (option.Returns || option.IsConsent()) {
-			isReturned = option.Returns
-		}
-	}
-	return events, false
-}
-
-// isDecidedAt reports whether a stage enters the period's amount, or a field from which that is computed.
-func (period Period) isDecidedAt(stage procedure.Stage) bool {
-	return slices.ContainsFunc(slices.Concat(stage.Asks, stage.Writes), func(field string) bool {
-		isSource := slices.Contains(period.proc.AmountSources[period.amount], field)
-		return field == period.amount || isSource || field == procedure.Application
-	})
-}
-
-// OfRound returns the payment of one round of its stage. If the amount has been adjusted since that fell due, it has
-// the earlier amount with its approvals, and today's recipient.
-func (p Payment) OfRound(round int) Payment {
-	period := FindPeriod(p.proc, p.events, len(p.events), p.stage, round)
-	if before, isAdjusted := period.BeforeAdjustment(p.events); isAdjusted {
-		p.today, p.Trail = p.Trail, readFocused(p.proc, before, p.focus, p.onlyShown)
-		p.paying = p.instalmentsAt(p.stage, "")
-	}
-	return p
-}
-
-// withAllEvents undoes OfRound, for the checks of who is paid.
-func (p Payment) withAllEvents() Payment {
-	p.Trail = cmp.Or(p.today, p.Trail)
-	return p
+// precedes reports whether the period has ended before the first day of a standard, which then does not apply to it.
+func (period Period) precedes(from calendar.Date) bool {
+	return !period.day.IsZero() && period.day.Before(from)
 }

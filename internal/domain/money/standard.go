@@ -2,6 +2,7 @@ package money
 
 import (
 	"cmp"
+	"encoding/json"
 	"maps"
 	"slices"
 
@@ -13,11 +14,19 @@ import (
 // Paid is an answer that records a payment.
 type Paid struct {
 	procedure.Event
-	Day    calendar.Date
-	Events []procedure.Event // that have decided its amount, from the first of the case
+	Day  calendar.Date
+	Form json.RawMessage // that has decided its amount
+
+	decided int    // the number of events that precede it
+	period  Period // zero unless Form is a PeriodForm
 }
 
-// ListPaid returns the answers among some restated events that record a payment since a day.
+// isUnder reports whether a standard with a first day applies to the payment.
+func (paid Paid) isUnder(from calendar.Date) bool {
+	return !paid.Day.Before(from) && !paid.period.precedes(from)
+}
+
+// ListPaid returns the payments among some restated events to which a standard from the day since applies.
 func ListPaid(p procedure.Procedure, events []procedure.Event, since calendar.Date) (all []Paid) {
 	opened := map[string]procedure.Event{}
 	for i, e := range events {
@@ -30,17 +39,22 @@ func ListPaid(p procedure.Procedure, events []procedure.Event, since calendar.Da
 
 		answer := Approval{Event: e, Answered: payloadOf[procedure.Answered](e)}
 		stage, _ := p.Stage(answer.Stage)
-		paid := Paid{Event: e, Day: calendar.DateOf(answer.moment().At), Events: events[:i+1]}
+		paid := Paid{Event: e, Day: calendar.DateOf(answer.moment().At), decided: i + 1}
 		if option, _ := stage.Option(answer.Answer); !option.IsPayment() || paid.Day.Before(since) {
 			continue
 		}
 
 		period := FindPeriod(p, events, i, stage, answer.Round)
 		if last := FindFormOfDay(events[:i], paid.Day, cmp.Or(period.Due, opened[answer.Task].At)); last < i-1 {
-			paid.Events = events[:last+1]
+			paid.decided = last + 1
 		}
-		paid.Events, _ = period.BeforeAdjustment(paid.Events)
-		all = append(all, paid)
+		paid.Form = procedure.FormBefore(events[:paid.decided], e.Seq+1)
+		if found, exists := period.FindForm(events, paid.decided, len(events)); exists {
+			paid.Form, paid.period = found.Form, period
+		}
+		if paid.isUnder(since) {
+			all = append(all, paid)
+		}
 	}
 	return all
 }
@@ -55,13 +69,13 @@ func (paid Paid) Arrear(change procedure.AmountChange, approver procedure.Holder
 	return procedure.Arrear{AmountChange: change, Payment: paid.Seq, Day: paid.Day, Payer: payer}
 }
 
-// ListArrears returns the differences that the standards which apply on the payment's day have made to it, oldest
-// first. A standard has listed them itself, unless the payment or its day was entered afterwards.
+// ListArrears returns the differences that later standards have made to the payment, oldest first. A standard has
+// listed them itself, unless the payment or its day was entered afterwards.
 func (paid Paid) ListArrears(events []procedure.Event) (all []procedure.Arrear) {
-	form := formAfter(paid.Events)
-	for _, e := range events[len(paid.Events):] {
+	due := valuesOf(paid.Form)
+	for i, e := range events {
 		standard := e.AsStandard()
-		if standard == nil || paid.Day.Before(standard.From) {
+		if i < paid.decided || standard == nil || !paid.isUnder(standard.From) {
 			continue
 		}
 
@@ -72,9 +86,26 @@ func (paid Paid) ListArrears(events []procedure.Event) (all []procedure.Arrear) 
 		}
 
 		approver := procedure.Holder{Unit: standard.Approver.Unit, Role: standard.Approver.Role}
-		for _, change := range standard.Changes {
-			leadsHere := func(a procedure.Arrear) bool { return a.Field == change.Field && a.Is == change.Was }
-			if form.fen(change.Field) == change.Was || slices.ContainsFunc(all, leadsHere) {
+		lastDue := func(field string) int64 {
+			for _, a := range slices.Backward(all) {
+				if a.Field == field {
+					return a.Is
+				}
+			}
+			return due.fen(field)
+		}
+
+		changes := standard.Changes
+		if period := paid.period; period.proc != nil { // the case's amount may not be the period's
+			changes = []procedure.AmountChange{{
+				Field: period.amount,
+				Title: TitleOf(*period.proc, period.amount),
+				Was:   lastDue(period.amount),
+				Is:    valuesOf(period.recompute(paid.Form, events[i+1:])).fen(period.amount),
+			}}
+		}
+		for _, change := range changes {
+			if change.Was == lastDue(change.Field) && change.Was != change.Is {
 				all = append(all, paid.Arrear(change, approver))
 			}
 		}

@@ -86,8 +86,12 @@ type formerPayee struct {
 type values map[string]json.RawMessage
 
 // formAfter returns the form that is in force after some events.
-func formAfter(events []procedure.Event) (form values) {
-	_ = json.Unmarshal(procedure.FormBefore(events, math.MaxInt64), &form) // it is a stored form
+func formAfter(events []procedure.Event) values {
+	return valuesOf(procedure.FormBefore(events, math.MaxInt64))
+}
+
+func valuesOf(raw json.RawMessage) (form values) {
+	_ = json.Unmarshal(raw, &form) // it is a stored form
 	return form
 }
 

@@ -7,7 +7,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
+	"gongzhi/server/definitions"
 	"gongzhi/test/sim"
 )
 
@@ -121,6 +124,91 @@ func TestAnUnpaidMonthKeepsItsAmountAndGoesToTheNewAccount(t *testing.T) {
 
 		rows := requirePayments(t, payer, c, "paid 62220002 1600", "paid 62220002 1600", "paid 62220002 600")
 		require.Equal(t, []string{"本期到期后金额有调整，按调整前的金额计"}, rows[0].Notes)
+		require.Empty(t, sim.PaymentWarnings(c))
+	})
+}
+
+// adjustAfterTwoMonths lowers a benefit from 1,600 to 600 yuan while two months are unpaid, and waits for the third.
+func adjustAfterTwoMonths(w *sim.World) (c *sim.Case, payer *sim.Actor, granted calendar.Date) {
+	c, director, payer := grantSubsistenceToAccount(w)
+	granted = w.Today()
+	w.Advance(granted.AddMonths(2).End().Add(time.Hour))
+	reportChange(c, director)
+	readjust(c, 1000_00)
+	sim.AgreeAt(c, "readjust_check")
+	w.Advance(granted.AddMonths(3).AddDays(3).Start())
+	return c, payer, granted
+}
+
+// payMonth pays the open month, whose task must have a sum.
+func payMonth(t *testing.T, c *sim.Case, payer *sim.Actor, fen int64) {
+	require.Equal(t, fen, sim.DeskTasksOf(payer, c.Number)[0].Payment.Fen)
+	sim.SendAnswer(c, "monthly_pay", procedure.Paid, sim.Reply{By: payer}).Must()
+}
+
+func TestAnUnpaidMonthFollowsACorrectionOfItsOwnFigures(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		c, payer, _ := adjustAfterTwoMonths(w)
+		payMonth(t, c, payer, 1600_00)
+
+		sim.Correct(c, payer, sim.Object{"standard": 850_00}).Must()
+		sim.ConfirmCorrection(c)
+		rows := requirePayments(t, payer, c, "paid 62220001 1600", "due 62220001 1700", "due 62220001 700")
+		require.Contains(t, rows[0].Notes, "付款后金额更正为 1,700.00 元，本行为更正前的金额")
+
+		head := w.Actor(payer.Unit, procedure.StreetHead)
+		sim.Correct(c, head, sim.Object{"verified": 900_00}).Must()
+		sim.ConfirmCorrection(c)
+		require.Equal(t, "2500", readPayoutList(t, payer, c).totals["待发放"])
+		payMonth(t, c, payer, 1700_00)
+		payMonth(t, c, payer, 800_00)
+		requirePayments(t, payer, c, "paid 62220001 1600", "paid 62220001 1700", "paid 62220001 800")
+		require.Empty(t, sim.PaymentWarnings(c))
+	})
+}
+
+func TestAMonthGetsAStandardOnceAndOnlyFromItsDay(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		c, payer, granted := adjustAfterTwoMonths(w)
+		head := w.Actor(payer.Unit, procedure.StreetHead)
+		raise := func(fen int64, from calendar.Date) {
+			raiseSubsistence(t, w, head, c.Case.Kind, fen, from)
+		}
+		arrears := func() []int64 {
+			rows := readStandard(payer, c.Case.Kind).Arrears
+			return slicex.Map(rows, func(row definitions.ArrearRow) int64 { return row.Fen })
+		}
+
+		raise(850_00, granted.AddMonths(2))
+		requirePayments(t, payer, c, "due 62220001 1600", "due 62220001 1700", "due 62220001 700")
+		require.Equal(t, "4000", readPayoutList(t, payer, c).totals["待发放"])
+		payMonth(t, c, payer, 1600_00)
+		require.Empty(t, arrears())
+
+		paidOn := w.Today().String()
+		w.Advance(w.Now().AddDate(0, 0, 2))
+		raise(900_00, granted.AddMonths(2))
+		require.Empty(t, arrears(), "the first month has ended before that day, although it was paid after it")
+		sim.SendAnswer(c, "monthly_pay", procedure.Paid, sim.Reply{By: payer, Happened: paidOn}).Must()
+		require.Equal(t, []int64{100_00}, arrears())
+		payMonth(t, c, payer, 800_00)
+
+		raise(1000_00, granted)
+		require.ElementsMatch(t, []int64{400_00, 300_00, 200_00}, arrears())
+		requirePayments(t, payer, c, "paid 62220001 1600", "paid 62220001 1700", "paid 62220001 800")
+	})
+}
+
+func TestAMonthBeforeAStandardKeepsTheOldRate(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		c, _, payer := grantSubsistenceToAccount(w)
+		granted := w.Today()
+		w.Advance(granted.AddMonths(2).AddDays(3).Start())
+		raiseSubsistence(t, w, w.Actor(payer.Unit, procedure.StreetHead), c.Case.Kind, 900_00, granted.AddMonths(2))
+
+		payMonth(t, c, payer, 1600_00)
+		payMonth(t, c, payer, 1800_00)
+		requirePayments(t, payer, c, "paid 62220001 1600", "paid 62220001 1800")
 		require.Empty(t, sim.PaymentWarnings(c))
 	})
 }

@@ -22,6 +22,7 @@ import (
 type clock struct {
 	mu      sync.Mutex
 	mapping procedure.Clock
+	jumping sync.Mutex // held for a whole jump, so that no case gets an older mapping after a newer one
 	store   clockStore
 	signal  signalFunc
 	skipped SkippedTime // nil: real time passes
@@ -100,8 +101,14 @@ func CaseTime(ctx context.Context, s *stores.Store) (time.Time, error) {
 }
 
 // Jump sets and stores the demo's time, signals every open case and returns the new mapping. It does not check
-// that to is later.
+// that to is later. It goes on if ctx is cancelled, because a case without the signal would keep the earlier time.
 func (k *clock) Jump(ctx context.Context, to time.Time) (procedure.Clock, error) {
+	const timeout = 5 * time.Minute
+	k.jumping.Lock()
+	defer k.jumping.Unlock()
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), timeout)
+	defer cancel()
+
 	k.mu.Lock()
 	next := procedure.Clock{Since: time.Now(), At: to, Speed: k.mapping.Speed}
 	k.mu.Unlock()
@@ -156,15 +163,25 @@ type demoClock struct{ *services }
 func (c demoClock) Jump(ctx context.Context, to time.Time) (procedure.Clock, error) {
 	if c.notifier != nil {
 		c.runSkippedJob(ctx, c.queueReminders)
-		if _, err := c.fanOut(ctx); each.IgnoreBadItems(err) != nil {
-			return procedure.Clock{}, err
-		}
 	}
+	if err := c.Deliver(ctx); err != nil {
+		return procedure.Clock{}, err
+	}
+
 	defer c.runSkippedJob(ctx, c.eraseExpired)
 	if sweeper, ok := c.sweeper.(*fallbackSweep); ok {
 		defer sweeper.sweepAfterJump()
 	}
 	return c.caseClock.Jump(ctx, to)
+}
+
+// Deliver turns the waiting messages into deliveries.
+func (c demoClock) Deliver(ctx context.Context) error {
+	if c.notifier == nil {
+		return nil
+	}
+	_, err := c.fanOut(ctx)
+	return each.IgnoreBadItems(err)
 }
 
 // fromEngine converts engine time to case time.

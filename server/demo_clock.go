@@ -104,4 +104,6 @@ type JumpInput struct {
 // DemoClock moves the time of the demonstration. It is nil in production.
 type DemoClock interface {
 	Jump(ctx context.Context, to time.Time) (procedure.Clock, error)
+	// Deliver turns the waiting messages into deliveries.
+	Deliver(ctx context.Context) error
 }

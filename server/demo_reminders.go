@@ -19,7 +19,7 @@ const maxReminders = 5000
 type RemindedCase struct {
 	Case      string `json:"case" doc:"the number of the case"`
 	Title     string `json:"title" doc:"the title of the case"`
-	Reminders int    `json:"reminders" doc:"the number of reminders, including reports to a superior"`
+	Reminders int    `json:"reminders" doc:"the number of reminders that were sent, including reports to a superior; one that would only repeat another message is not sent"`
 	Rung      string `json:"rung" enum:"red,escalate,due,yellow,early" doc:"the level of the reminder that matters most"`
 	Who       string `json:"who" doc:"the people or the unit that the task of that reminder waits for"`
 }
@@ -52,16 +52,24 @@ func (s *Server) listReminded(ctx context.Context, in *remindedInput) (*rest.Rep
 		return nil, err
 	}
 
+	if err := s.DemoClock.Deliver(ctx); err != nil {
+		return nil, err
+	}
+	sent, err := s.Reader.CountSentReminders(ctx, in.After, last)
+	if err != nil {
+		return nil, err
+	}
+
 	slices.SortStableFunc(reminders, func(a, b record.Reminder) int {
 		return cmp.Or(rank(a.Rung)-rank(b.Rung), cmp.Compare(a.Task.Case, b.Task.Case))
 	})
-	counts := map[string]int{}
+	isListed := map[string]bool{}
 	var chosen []record.Reminder // of each case, the one that matters most
 	for _, r := range reminders {
-		if counts[r.Task.Case] == 0 {
+		if !isListed[r.Task.Case] {
 			chosen = append(chosen, r)
 		}
-		counts[r.Task.Case]++
+		isListed[r.Task.Case] = true
 	}
 
 	awaited, err := s.Cases.Awaited(ctx, slicex.Map(chosen, func(r record.Reminder) record.Task { return r.Task }))
@@ -78,7 +86,7 @@ func (s *Server) listReminded(ctx context.Context, in *remindedInput) (*rest.Rep
 		list = append(list, RemindedCase{
 			Case:      r.Task.Case,
 			Title:     r.Task.CaseTitle,
-			Reminders: counts[r.Task.Case],
+			Reminders: sent[r.Task.Case],
 			Rung:      string(r.Rung),
 			Who:       who,
 		})

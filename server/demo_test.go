@@ -106,7 +106,7 @@ func TestAJumpTellsItsRemindersToThoseWhoSeeTheCase(t *testing.T) {
 	require.Len(t, seen, 1)
 	require.Equal(t, "摸底登记", seen[0].Title)
 	require.Contains(t, seen[0].Who, "示例-")
-	require.Equal(t, 3, seen[0].Reminders)
+	require.Equal(t, 2, seen[0].Reminders, "no superior is told at once")
 	require.Equal(t, "red", seen[0].Rung)
 	require.Empty(t, reminded("stranger"))
 }

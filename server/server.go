@@ -72,6 +72,8 @@ type Reader interface {
 	Visible(ctx context.Context, scope record.Scope, numbers []string) (map[string]bool, error)
 	// VisibleReminders returns the reminders between two positions of the feed, in the cases within the scope.
 	VisibleReminders(ctx context.Context, scope record.Scope, after, upTo int64, limit int) ([]record.Reminder, error)
+	// CountSentReminders returns, by case, how many of those reminders have gone to somebody.
+	CountSentReminders(ctx context.Context, after, upTo int64) (map[string]int, error)
 	// Audience returns who may see one of the cases.
 	Audience(ctx context.Context, numbers []string) (*record.Audience, error)
 }

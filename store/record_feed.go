@@ -154,3 +154,18 @@ func (r *Reader) VisibleReminders(
 	return db.Gather(r.db.Read(ctx), "the reminders", scan, q.SQL()+" ORDER BY changes.id LIMIT ?",
 		append(q.Args(), limit)...)
 }
+
+// CountSentReminders returns, by case, how many reminders between two positions of the feed have gone to somebody.
+func (r *Reader) CountSentReminders(ctx context.Context, after, upTo int64) (map[string]int, error) {
+	numbers, err := db.Gather(r.db.Read(ctx), "the sent reminders", db.ScanText, `SELECT case_number FROM changes
+		WHERE id > ? AND id <= ? AND type = ? AND EXISTS (SELECT 1 FROM deliveries
+			WHERE deliveries.case_number = changes.case_number
+			AND deliveries.source = changes.case_number || '.' || CAST(changes.seq AS TEXT))`,
+		after, upTo, string(procedure.TaskReminded))
+
+	counts := map[string]int{}
+	for _, number := range numbers {
+		counts[number]++
+	}
+	return counts, err
+}

@@ -33,6 +33,10 @@ func testVisibleReminders(t *testing.T, b storetest.Bundle) {
 	require.Equal(t, []string{"first.4 yellow", "first.4 red", "second.4 yellow", "second.4 red"},
 		slicex.Map(reminders, func(r record.Reminder) string { return r.Task.ID + " " + string(r.Rung) }))
 
+	sent, err := b.CountSentReminders(t.Context(), heads[0], heads[2])
+	require.NoError(t, err)
+	require.Empty(t, sent, "nothing has been delivered")
+
 	reminders, err = b.VisibleReminders(t.Context(), record.Scope{{Paths: []string{"/U/"}}}, 0, heads[2], 100)
 	require.NoError(t, err)
 	require.Empty(t, reminders)

@@ -8,6 +8,7 @@ import (
 	"sync"
 	"time"
 
+	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
@@ -120,4 +121,9 @@ func (j jumper) Jump(_ context.Context, to time.Time) (procedure.Clock, error) {
 	defer j.w.Lock()()
 	j.w.Clock = procedure.Clock{Since: j.w.Now, At: to, Speed: 1}
 	return j.w.Clock, nil
+}
+
+func (j jumper) Deliver(ctx context.Context) error {
+	_, err := j.w.FanOut(ctx, notify.Tick{Engine: j.w.Now, Case: j.w.Now})
+	return err
 }

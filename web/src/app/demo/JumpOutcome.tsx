@@ -55,7 +55,7 @@ export function JumpOutcome({ days, cases, english }: Props) {
           <li key={c.case}>
             <span className={`tag ${rungs[c.rung].tag}`}>{rungs[c.rung].label}</span>
             <Link to={`/cases/${encodeURIComponent(c.case)}`}>{c.title}</Link>
-            <Person name={c.who} />
+            {c.reminders > 0 ? <Person name={c.who} /> : <span className="muted">未另发提醒</span>}
           </li>
         ))}
       </ul>

@@ -68,12 +68,19 @@ func newCaseBranches(g *procedure.Graph, filing procedure.Filing) *caseBranches 
 	return &caseBranches{byFacts: keepPossible(g, filing), byFiling: keepPossible(g, withoutFacts)}
 }
 
-// keepPossible returns a copy of g without the steps and edges whose conditions fail.
+// keepPossible returns a copy of g without the steps and edges whose conditions fail, and with the titles that
+// the steps have in this case.
 func keepPossible(g *procedure.Graph, filing procedure.Filing) *procedure.Graph {
 	fails := func(test procedure.CaseTest) bool { return test != nil && !test(filing) }
 	g = graph.Clone(g)
 	g.Edges = slices.DeleteFunc(g.Edges, func(e procedure.GraphEdge) bool { return fails(e.Applies) })
 	graph.Remove(g, func(s procedure.GraphStep) bool { return fails(s.Applies) })
+
+	for i, step := range g.Steps {
+		if step.TitleIn != nil {
+			g.Steps[i].Title = step.TitleIn(filing)
+		}
+	}
 	return g
 }
 

@@ -40,11 +40,16 @@ func (loaded Loaded) describeNextStep(option procedure.Option, task record.Task)
 	var who, periods []string
 	for _, next := range option.Then {
 		stage, ok := loaded.proc.Stage(next)
-		isRuledOut := declared.StepOfStage(next) != nil && loaded.proc.Graph.StepOfStage(next) == nil
+		step := loaded.proc.Graph.StepOfStage(next)
+		isRuledOut := declared.StepOfStage(next) != nil && step == nil
 		if !ok || isRuledOut {
 			continue
 		}
+
 		name := stage.Title
+		if step != nil && step.TitleIn != nil {
+			name = step.Title
+		}
 		// otherwise its post may be one that an answer names
 		if stage.Seat.Where != procedure.AtTarget || loaded.proc.Definition == "" {
 			name += "（" + loaded.describeHolder(stage) + "）"

@@ -1,12 +1,14 @@
 package cases
 
 import (
+	"encoding/json"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/admission"
 	"gongzhi/procedure/consent"
 	"gongzhi/procedure/flow"
 	"gongzhi/procedure/graph"
@@ -216,4 +218,20 @@ func TestASupplementIsTheResidentsOwn(t *testing.T) {
 func usualEnd() procedure.GraphStep {
 	states := []procedure.CaseState{procedure.Completed}
 	return procedure.GraphStep{ID: "end", Kind: procedure.StepEnd, Title: "办结", States: states}
+}
+
+func TestTheNextStepHasTheTitleThatItHasInThisCase(t *testing.T) {
+	t.Parallel()
+	next := func(stage procedure.Stage, facts admission.Facts) string {
+		text, err := json.Marshal(facts)
+		require.NoError(t, err)
+
+		loaded := Loaded{proc: admission.Procedure()}
+		loaded.branches = newCaseBranches(loaded.proc.Graph, procedure.Filing{Facts: text})
+		return loaded.describeNextStep(stage.Options[0], record.Task{Stage: stage.Name})
+	}
+
+	require.Contains(t, next(admission.Publication, admission.Facts{NoMoney: true, Version: 3}), "下一步：接收任务")
+	require.Contains(t, next(admission.Publication, admission.Facts{NoMoney: true, Version: 1}), "下一步：交办任务")
+	require.Contains(t, next(admission.Funding, admission.Facts{}), "下一步：经费到位确认")
 }

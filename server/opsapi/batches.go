@@ -96,7 +96,7 @@ func (s *Service) validateBatch(ctx context.Context, in BatchOrder, order Remedy
 	}
 	var parts []string
 	if target != nil {
-		parts = append(parts, "转交 "+describeHolder(*target))
+		parts = append(parts, "接收人："+describeHolder(*target))
 	}
 	if order.Days > 0 {
 		parts = append(parts, fmt.Sprintf("%d 天，按各办件原期限的计算方式（工作日或自然日）计算", order.Days))

@@ -261,3 +261,23 @@ func TestBatch_Remedies(t *testing.T) {
 		}
 	}
 }
+
+func TestBatch_ThePreviewSaysWhoGetsTheTaskAndWithWhatDeadline(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	c := w.As("operator")
+	plan := func(order string) string {
+		return itemsOf(w, c, w.Make(c, `{"cases":{},"reason":"x",`+order+`}`))[0].Plan
+	}
+	holder := servertest.SampleTask().Holder
+	reassign := fmt.Sprintf(`"remedy":"reassign","target":{"unit":%q,"role":%q}`, holder.Unit, procedure.DepartmentHead)
+
+	require.Contains(t, plan(reassign), "改派，转交 ")
+	require.NotContains(t, plan(reassign), "下一个工作日")
+
+	w.Now = w.Now.AddDate(0, 2, 0)
+	c = w.As("operator")
+	require.Contains(t, plan(reassign), "接收人的期限为下一个工作日")
+	require.Contains(t, plan(`"remedy":"escalate"`), "上报上级，发给 ")
+	require.NotContains(t, plan(`"remedy":"escalate"`), "（）")
+}

@@ -11,6 +11,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/ops"
@@ -126,7 +127,7 @@ func (s *Service) dryRunItem(
 	item.State = ops.ItemPlanned
 	if action, onCase := order.Remedy.Action(); onCase {
 		a, err = s.prepareAction(ctx, order, action, ops.Affected{Number: item.Number, Task: item.Task})
-		item.Place, item.Plan = a.Place, describePlan(a, order)
+		item.Place, item.Plan = a.Place, describePlan(a, order)+s.describeNewDeadline(a)
 	} else {
 		item.Plan, err = s.planEngineRepair(ctx, order.Remedy, item.Number)
 	}
@@ -142,8 +143,12 @@ func (s *Service) dryRunItem(
 // describePlan returns what an action would do: «催办：「形式审查」，现由区委社会工作部准入办办理。»
 func describePlan(a cases.Prepared, order RemedyOrder) string {
 	text := order.Remedy.Label()
-	if a.Command.Target != nil {
-		text += "，转交 " + describeHolder(*a.Command.Target)
+	switch target := a.Command.Target; {
+	case target == nil:
+	case a.Command.Action == procedure.ActTransfer:
+		text += "，转交 " + describeHolder(*target)
+	default:
+		text += "，发给 " + describeHolder(*target)
 	}
 	if a.Command.Days > 0 {
 		text += fmt.Sprintf(" %d 天", a.Command.Days)
@@ -154,9 +159,31 @@ func describePlan(a cases.Prepared, order RemedyOrder) string {
 	return text + "。"
 }
 
+// describeNewDeadline returns a sentence on the time that a transfer gives the new holder, or "" if it gives none.
+func (s *Service) describeNewDeadline(a cases.Prepared) string {
+	t := a.Task
+	if t == nil || a.Command.Action != procedure.ActTransfer || t.Paused || t.Optional {
+		return ""
+	}
+	if t.Due == nil {
+		if t.Transferred != nil && a.Command.Actor.Role != procedure.Operator {
+			return ""
+		}
+		return "预计日期自今日起重新计算。"
+	}
+
+	stage, _ := s.Cases.ProcedureOfTask(*t).Stage(t.Stage)
+	isShort := !t.Due.After(calendar.DateOf(s.Clock.Now()).End())
+	isInDays := t.Due.Equal(calendar.DateOf(*t.Due).Start())
+	if isShort && isInDays && stage.Silence == procedure.Duty && stage.HasReminders() {
+		return "接收人的期限为下一个工作日，紧急办件和交回原办理人的除外。"
+	}
+	return ""
+}
+
 // describeHolder returns a person, or a unit with its post. It does not repeat the unit's name.
 func describeHolder(h procedure.Holder) string {
-	if h.User != "" || h.RoleName == "" {
+	if h.User != "" || h.RoleName == "" || h.RoleName == h.UnitName {
 		return h.Title()
 	}
 	return h.UnitName + "（" + strings.TrimPrefix(h.RoleName, h.UnitName) + "）"

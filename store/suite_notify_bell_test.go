@@ -49,7 +49,7 @@ func testBell(t *testing.T, b storetest.Bundle) {
 
 	first.Add(procedure.TaskAnswered, storetest.Officer, "", storetest.Answered(task))
 	storetest.AppendAll(t, b, first)
-	require.Contains(t, read(false, 0)[1].Notes()[0], "已无需办理")
+	require.Contains(t, read(false, 0)[1].Notes()[0], "的待办已结束")
 
 	tell(second.Number, "请核对")
 	tell(first.Number, "请暂停", "请恢复")

@@ -25,7 +25,7 @@ func (r BellRow) Notes() []string {
 	var notes []string
 	switch m := r.Newest.Message; {
 	case r.IsObsolete && m.Task != "" && m.Kind != Lapsed:
-		notes = append(notes, "「"+m.TaskTitle+"」已无需办理。")
+		notes = append(notes, "「"+m.TaskTitle+"」的待办已结束。")
 	case r.IsObsolete && m.Kind.Periodic():
 		notes = append(notes, "所列事项均已处理。")
 	case !m.Kind.Periodic():

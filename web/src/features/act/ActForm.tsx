@@ -363,6 +363,7 @@ export function ActForm({
             value={input}
             onChange={setInput}
             near={task?.holder.unit}
+            isCopy={offers[0]?.action === "copy"}
             without={isAnswer ? undefined : me.user.id} // an answer (派单) may name any post, one's own too
           />
         )}

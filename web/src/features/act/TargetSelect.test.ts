@@ -31,10 +31,15 @@ it("offers a post only to those who type its name", () => {
 });
 
 it("begins with the unit of the task", () => {
-  expect(labels("", { near: "0101" }).map((group) => group[1])).toEqual([
-    "社区书记（桂花社区）",
-    "示例-李（桂花社区 社区书记）",
-  ]);
+  const [first, ...others] = labels("", { near: "0101" });
+  expect(first).toEqual(["桂花社区", "社区书记（桂花社区）", "示例-李（桂花社区 社区书记）"]);
+  expect(others.flat().join()).not.toContain("桂花社区");
+});
+
+it("offers those who decide no case only for a copy", () => {
+  const auditors = [{ user: "shen", name: "示例-沈", posts: [post("XW-SJ", "区审计局", "auditor", "审计")] }];
+  expect(targetOptions(auditors, "")).toEqual([]);
+  expect(targetOptions(auditors, "", { isCopy: true })).toHaveLength(2);
 });
 
 it("leaves out whoever hands the task on, and the posts that only he holds", () => {

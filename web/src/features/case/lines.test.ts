@@ -19,7 +19,7 @@ it("keeps reminders and system records out of the main lines", () => {
     answer(7, {}),
     event(8, "case.closed"),
   ];
-  expect(events.filter(isMain).map((e) => e.seq)).toEqual([3, 7, 8]);
+  expect(events.filter(isMain).map((e) => e.seq)).toEqual([3, 5, 7, 8]);
 });
 
 it("gives one line to an act and the notices that it publishes", () => {

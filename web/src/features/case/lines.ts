@@ -65,15 +65,7 @@ const results = [
 ];
 
 /** What people do, or what is recorded in their name, that decides nothing. */
-const routine = [
-  "task.read",
-  "task.urged",
-  "stage.entered",
-  "stage.left",
-  "task.blocked",
-  "task.unblocked",
-  "task.redated",
-];
+const routine = ["task.read", "stage.entered", "stage.left", "task.blocked", "task.unblocked", "task.redated"];
 
 /** Whether an event is a person's act or a result. The others are reminders and system records. */
 export function isMain(e: EventView): boolean {

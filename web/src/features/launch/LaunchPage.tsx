@@ -1,6 +1,6 @@
 import { SearchOutlined } from "@ant-design/icons";
 import { Input } from "antd";
-import { useState } from "react";
+import { type CSSProperties, useState } from "react";
 import { Link } from "react-router";
 import { useProcedures } from "../../api/procedures";
 import type { ProcedureCard } from "../../api/types";
@@ -51,16 +51,23 @@ function Catalogue({ cards, search }: { cards: ProcedureCard[]; search: string }
   ).flatMap((group) => group.cards);
   return (
     <>
-      {groups.map((group) => (
-        <section key={group.title} className="launch-group" aria-label={group.title}>
-          {group.title !== mainGroup && <h2>{group.title}</h2>}
-          <ul className="tiles">
-            {group.cards.map((card) => (
-              <Tile key={card.kind} card={card} isMain={group.title === mainGroup} />
-            ))}
-          </ul>
-        </section>
-      ))}
+      <div className="launch-groups">
+        {groups.map((group) => (
+          <section
+            key={group.title}
+            className="launch-group"
+            style={sizeOf(group.title, group.cards.length)}
+            aria-label={group.title}
+          >
+            {group.title !== mainGroup && <h2>{group.title}</h2>}
+            <ul className="tiles">
+              {group.cards.map((card) => (
+                <Tile key={card.kind} card={card} isMain={group.title === mainGroup} />
+              ))}
+            </ul>
+          </section>
+        ))}
+      </div>
       {groups.length === 0 && (
         <div className="panel">
           {search ? (
@@ -74,6 +81,11 @@ function Catalogue({ cards, search }: { cards: ProcedureCard[]; search: string }
       <Closed cards={closed} open={search !== ""} />
     </>
   );
+}
+
+/** Gives a group the width of its tiles, so that small groups share a row. The main group has a row of its own. */
+function sizeOf(title: string, tiles: number): CSSProperties {
+  return { flexGrow: tiles, flexBasis: title === mainGroup ? "100%" : tiles * 248 - 12 };
 }
 
 function Tile({ card, isMain }: { card: ProcedureCard; isMain: boolean }) {

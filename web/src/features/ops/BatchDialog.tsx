@@ -17,12 +17,14 @@ interface Props {
   id?: string;
   source?: Source;
   offers?: Remedy[];
+  /** The unit that holds the tasks. Its staff are the first recipients on offer. */
+  near?: string;
   onStart?: () => void;
   onClose: () => void;
 }
 
 /** The dialog of a batch, which applies one remedy to many cases: the order, its preview, and then its results. */
-export function BatchDialog({ id: given, source, offers = [], onStart, onClose }: Props) {
+export function BatchDialog({ id: given, source, offers = [], near, onStart, onClose }: Props) {
   const [id, setId] = useState(given);
   const batch = useBatch(id);
   const only = offers.length === 1 ? offers[0] : undefined;
@@ -30,10 +32,10 @@ export function BatchDialog({ id: given, source, offers = [], onStart, onClose }
     <Modal open title={batch.data?.label ?? only?.label ?? "批量处置"} width={760} footer={null} onCancel={onClose}>
       {id ? (
         <Loaded query={batch} rows={6}>
-          {(loaded) => <BatchRun of={loaded} onStart={onStart} onSuccess={given ? undefined : onClose} />}
+          {(loaded) => <BatchRun of={loaded} onStart={onStart} onSuccess={source && onClose} />}
         </Loaded>
       ) : (
-        <Order source={source} offers={offers} only={only} onMade={setId} />
+        <Order source={source} offers={offers} only={only} near={near} onMade={setId} />
       )}
     </Modal>
   );
@@ -41,8 +43,13 @@ export function BatchDialog({ id: given, source, offers = [], onStart, onClose }
 
 type Filled = Pick<BatchOrder, "reason" | "target" | "days">;
 
-function Order(props: { source?: Source; offers: Remedy[]; only?: Remedy; onMade: (id: string) => void }) {
-  const { source, offers, only, onMade } = props;
+interface OrderProps extends Pick<Props, "source" | "near"> {
+  offers: Remedy[];
+  only?: Remedy;
+  onMade: (id: string) => void;
+}
+
+function Order({ source, offers, only, near, onMade }: OrderProps) {
   const make = useCreateBatch();
   const [remedy, setRemedy] = useState(only);
   const [input, setInput] = useState<Filled>({ reason: (only && defaultReasons[only.remedy]) ?? "" });
@@ -88,7 +95,16 @@ function Order(props: { source?: Source; offers: Remedy[]; only?: Remedy; onMade
       {remedy?.second && (
         <Alert type="info" showIcon title="该操作不可撤销，须经另一名运行监控或督查人员复核后执行。" />
       )}
-      {remedy && <ActionFields key={remedy.remedy} needs={remedy.needs} value={input} onChange={setInput} />}
+      {remedy && (
+        <ActionFields
+          key={remedy.remedy}
+          needs={remedy.needs}
+          value={input}
+          onChange={setInput}
+          near={near}
+          isCopy={remedy.remedy === "copy"}
+        />
+      )}
     </ReasonForm>
   );
 }

@@ -22,6 +22,8 @@ export function OpsRow({ of, today, isProposed, ticked, onTick }: Props) {
     ? { pathname: `/ops/${encodeURIComponent(of.incident)}`, search }
     : `/cases/${encodeURIComponent(of.case ?? "")}`;
   const isOnlySlow = of.reason === "unread" || of.reason === "read" || of.reason === "silent";
+  // The reason has a column of its own.
+  const awaited = of.awaited && { ...of.awaited, who: of.awaited.who.replace(`（${of.reason_title}）`, "") };
   return (
     <tr aria-selected={onTick && ticked}>
       {onTick && (
@@ -47,8 +49,8 @@ export function OpsRow({ of, today, isProposed, ticked, onTick }: Props) {
       <td className="ops-step">{of.step}</td>
       <td className="ops-person">
         <span className="person">
-          <AwaitedPerson of={of.awaited} fallback={of.responsible || of.unit_name} />
-          {of.awaited && of.awaited.nobody !== "disabled" && <span className="person-unit">{of.unit_name}</span>}
+          <AwaitedPerson of={awaited} fallback={of.responsible || of.unit_name} />
+          {awaited && <span className="person-unit">{of.unit_name}</span>}
         </span>
       </td>
       <td className="ops-days cell-right">

@@ -1,5 +1,6 @@
-import { Button, Checkbox, Pagination } from "antd";
+import { App, Button, Checkbox, Pagination } from "antd";
 import { useState } from "react";
+import { errorMessage } from "../../api/errors";
 import type { Monitor, MonitorRow, Remedy } from "../../api/types";
 import { useToday } from "../../app/now";
 import { useMe } from "../../app/session";
@@ -10,10 +11,21 @@ import { useFilters } from "../../components/useFilters";
 import { oneOf } from "../../lib/filters";
 import { useOperates, useProposals } from "./api";
 import { BatchDialog } from "./BatchDialog";
+import { useRunAtOnce } from "./batchApi";
 import { OpsRow } from "./OpsRow";
+import { defaultReasons } from "./remedies";
 import { type Column, columnNames, columns, filterOf, keyOf, remediesFor, rowsOfTab, sortRows, tabOf } from "./rows";
 
 const pageSize = 50;
+
+interface Order {
+  offer: Remedy;
+  rows: MonitorRow[];
+  /** The id of its batch, if that was made without the dialog. */
+  batch?: string;
+}
+
+const sourceOf = ({ rows }: Order) => ({ rows: rows.map((row) => ({ case: row.case ?? "", task: row.task })) });
 
 /** The table of what stands still. An operator ticks rows, and applies one remedy to them. */
 export function OpsTable({ table }: { table: Monitor }) {
@@ -23,7 +35,9 @@ export function OpsTable({ table }: { table: Monitor }) {
   const proposals = useProposals().data ?? [];
   const [ticked, setTicked] = useState<string[]>([]);
   const [page, setPage] = useState(1);
-  const [order, setOrder] = useState<{ offer: Remedy; rows: MonitorRow[] }>();
+  const [order, setOrder] = useState<Order>();
+  const runAtOnce = useRunAtOnce();
+  const { message } = App.useApp();
 
   const sort = oneOf(search.get("sort"), columnNames);
   const isReversed = search.has("reverse");
@@ -32,6 +46,24 @@ export function OpsTable({ table }: { table: Monitor }) {
   const tickable = operates ? rows.filter((row) => row.remedies.length > 0) : [];
   const chosen = tickable.filter((row) => ticked.includes(keyOf(row)));
   const tick = (key: string, on: boolean) => setTicked(on ? [...ticked, key] : ticked.filter((k) => k !== key));
+
+  const begin = (choice: Order) => {
+    const { remedy, second } = choice.offer;
+    if (remedy !== "urge" || second || choice.rows.length > 1) {
+      setOrder(choice);
+      return;
+    }
+    runAtOnce.mutate(
+      { ...sourceOf(choice), remedy, reason: defaultReasons.urge ?? "" },
+      {
+        onSuccess: (batch) => {
+          setTicked([]);
+          setOrder({ ...choice, batch: batch.id });
+        },
+        onError: (error) => message.warning(errorMessage(error)),
+      },
+    );
+  };
 
   const [first] = rows;
   return (
@@ -97,7 +129,12 @@ export function OpsTable({ table }: { table: Monitor }) {
         <div className="row ops-chosen" role="toolbar" aria-label="处置所选">
           <strong>已选 {chosen.length} 项</strong>
           {remediesFor(chosen, table.remedies).map((choice, n) => (
-            <Button key={choice.offer.remedy} ghost={n > 0} onClick={() => setOrder(choice)}>
+            <Button
+              key={choice.offer.remedy}
+              ghost={n > 0}
+              disabled={runAtOnce.isPending}
+              onClick={() => begin(choice)}
+            >
               {choice.offer.label}
               {choice.rows.length < chosen.length && `（${choice.rows.length} 项）`}
             </Button>
@@ -109,7 +146,9 @@ export function OpsTable({ table }: { table: Monitor }) {
       )}
       {order && (
         <BatchDialog
-          source={{ rows: order.rows.map((row) => ({ case: row.case ?? "", task: row.task })) }}
+          id={order.batch}
+          source={sourceOf(order)}
+          near={order.rows[0]?.unit}
           offers={[order.offer]}
           onStart={() => setTicked([])}
           onClose={() => setOrder(undefined)}

@@ -51,7 +51,14 @@ export function RemedyForm({ remedy, incident, cases, onCancel, onDone }: Props)
       {cases.length > 1 && cases.length === incident.count && (
         <CaseChoice cases={cases} value={order.cases} onChange={(chosen) => change({ cases: chosen })} />
       )}
-      <ActionFields needs={needs} value={order} onChange={setOrder} near={incident.facts?.unit} without={me.user.id} />
+      <ActionFields
+        needs={needs}
+        value={order}
+        onChange={setOrder}
+        near={incident.facts?.unit}
+        without={me.user.id}
+        isCopy={remedy.remedy === "copy"}
+      />
       {needs.attachment && (
         <div className="field">
           <p className="field-label" id="remedy-files">

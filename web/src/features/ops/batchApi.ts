@@ -77,6 +77,21 @@ export function useCreateBatch() {
   });
 }
 
+/** Creates a batch and starts it without a preview. One that can do nothing stays a draft, whose items say why. */
+export function useRunAtOnce() {
+  const client = useQueryClient();
+  const create = useCreateBatch();
+  return useMutation({
+    mutationFn: async (order: BatchOrder) => {
+      const draft = await create.mutateAsync(order);
+      const params = { path: { id: draft.id }, header: once() };
+      const body = { version: draft.version };
+      return draft.may.run ? data(api.POST("/api/v1/batches/{id}/run", { params, body })) : draft;
+    },
+    onSuccess: (batch) => client.setQueryData(keys.batch(batch.id), batch),
+  });
+}
+
 type BatchAction = { what: "run" | "stop" | "resume" } | { what: "confirm"; reason: string };
 
 /** Sends an action on a batch. If somebody else was first, it is refused and the page shows the new state. */

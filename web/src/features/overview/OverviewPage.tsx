@@ -87,7 +87,7 @@ function Content({ of, area }: { of: Briefing; area?: string }) {
       <div className="briefing-pair">
         <Backlog of={of} />
         <Coming of={of} link={link} />
-        <Rows title="各单位" noun="个单位" rows={of.units} total={of.total} link={link} />
+        <Rows title="各单位" noun="个单位" rows={of.units} total={of.total} link={link} overlap="一件可计入多个单位" />
         <Rows title="各事项" noun="类事项" rows={of.kinds} total={of.total} link={link} />
       </div>
       <details>

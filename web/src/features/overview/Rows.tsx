@@ -14,10 +14,12 @@ interface Props {
   rows: BriefingRow[];
   total: BriefingRow;
   link: LinkOf;
+  /** Why the rows add up to more than the total. */
+  overlap?: string;
 }
 
 /** The table of units or of procedures, those with the most late cases first. */
-export function Rows({ title, noun, rows, total, link }: Props) {
+export function Rows({ title, noun, rows, total, link, overlap }: Props) {
   const [isUnfolded, setUnfolded] = useState(false);
   const kept = Math.max(fewest - 1, rows.filter((r) => r.late > 0).length);
   const shown = isUnfolded || rows.length <= kept + 1 ? rows.length : kept;
@@ -52,14 +54,22 @@ export function Rows({ title, noun, rows, total, link }: Props) {
           )}
         </tbody>
         <tfoot>
-          <Row of={total} link={link} />
+          <Row of={total} link={link} note={overlap} />
         </tfoot>
       </table>
     </section>
   );
 }
 
-function Row({ of: row, most, link, isFolded }: { of: BriefingRow; most?: number; link: LinkOf; isFolded?: boolean }) {
+interface RowProps {
+  of: BriefingRow;
+  most?: number;
+  link: LinkOf;
+  isFolded?: boolean;
+  note?: string;
+}
+
+function Row({ of: row, most, link, isFolded, note }: RowProps) {
   const change = row.late - row.late_before;
   const cell = (title: string, text: string | number, counted: Counted, className?: string) => (
     <td>
@@ -73,8 +83,9 @@ function Row({ of: row, most, link, isFolded }: { of: BriefingRow; most?: number
 
   return (
     <tr className={isFolded ? "briefing-folded" : undefined}>
-      <th scope="row" title={row.name}>
+      <th scope="row" title={note ?? row.name}>
         {row.name}
+        {note && <small className="briefing-overlap muted">{note}</small>}
       </th>
       {count("在办", row.open, { measure: "open" })}
       {count("超期", row.late, { measure: "late" }, "text-late")}

@@ -39,10 +39,11 @@ func concerningDepartments() db.Condition {
 }
 
 // isOwnWork selects the rows for which the units that a scope oversees answer, within an area if one is named. The
-// columns unit and number hold a row's unit and case.
+// columns unit and number hold a row's unit and case. The unit is compared as an expression, since SQLite would
+// otherwise read all that the units have ever held, by their index.
 func isOwnWork(s record.Scope, unit, number, area string) db.Condition {
 	ofKinds := db.Exists(db.Where("cases AS overseen WHERE overseen.number = " + number + " AND overseen.kind IN ?"))
-	return isOverseenWork(s, unit, ofKinds.SQL(), area)
+	return isOverseenWork(s, "("+unit+" || '')", ofKinds.SQL(), area)
 }
 
 // isHeldBy is isOwnWork, narrowed to the units that by selects.

@@ -24,7 +24,7 @@ func (r *Reader) Tally(
 ) (record.Tally, error) {
 	t := record.Tally{Kinds: map[procedure.Kind]int{}, Parts: map[string]int{}}
 	err := r.db.ReadWithCustomPlan(ctx, func(tx *gorm.DB) error {
-		matching, err := r.casesMatching(tx, s, f)
+		matching, err := r.narrowedCases(tx, s, f)
 		if err != nil {
 			return err
 		}

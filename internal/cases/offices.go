@@ -65,7 +65,24 @@ func (loaded Loaded) findPostBehindHead(stage procedure.Stage, asked procedure.H
 	}
 
 	hasFallen := stage.FallsToHead() && asked.User == "" && slices.Contains(role.Heads(), asked.Role)
+	if hasFallen && stage.Seat.Where == procedure.AtTarget {
+		hasFallen = !loaded.mayNameOtherPost(role, asked.Role)
+	}
 	return asked.InRole(role), hasFallen || asked.Role.StandsInFor(role)
+}
+
+// mayNameOtherPost reports whether an answer can name head himself, or a post below him other than role.
+// A stage's seat has only the first post that is named for it, so it does not tell whose the task is.
+func (loaded Loaded) mayNameOtherPost(role, head procedure.Role) bool {
+	namesOther := func(o procedure.Option) bool {
+		if o.To == nil || o.To.People > 0 || o.To.Role == role {
+			return false
+		}
+		return o.To.Role == head || slices.Contains(o.To.Role.Heads(), head)
+	}
+	return slices.ContainsFunc(loaded.proc.Stages, func(s procedure.Stage) bool {
+		return slices.ContainsFunc(s.Options, namesOther)
+	})
 }
 
 // findHeadOfVacantPost returns the head for a task whose post is vacant, if its stage FallsToHead. Otherwise it

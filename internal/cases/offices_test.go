@@ -102,5 +102,16 @@ func TestASuccessorTakesOverFromTheHead(t *testing.T) {
 	rule.gives(new(post.InRole(procedure.StreetOffice)), "a street answers a refusal", func(w *workplace) {
 		w.grant.Refuses, w.stage("review").Seat.Role = true, procedure.DepartmentClerk
 	})
+
+	names := func(role procedure.Role) func(w *workplace) {
+		return func(w *workplace) {
+			review := w.stage("review")
+			review.Seat.Where = procedure.AtTarget
+			review.Options = append(review.Options, procedure.Option{To: &procedure.Addressee{Role: role}})
+		}
+	}
+	rule.gives(&post, "answers name only the post", appointed, names(post.Role))
+	rule.gives(nil, "an answer may have named the head", appointed, names(post.Role), names(head.Role))
+	rule.gives(nil, "an answer may have named another post", appointed, names(post.Role), names(procedure.StreetOffice))
 	rule.gives(nil, "the post has a task of its own", appointed, func(w *workplace) { w.open("review", post) })
 }

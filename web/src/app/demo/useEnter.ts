@@ -23,7 +23,10 @@ export function useEnter() {
   return useButtonMutation({
     mutationFn: ({ login }: Entry) =>
       replacingSession(() => data(api.POST("/api/v1/demo/session", { body: { login } }))),
-    onSuccess: (me, { to, note, form }) => {
+    onSuccess: async (me, { to, note, form }) => {
+      // A jump of the clock reloads the session. Its late answer would bring the former person back.
+      await client.cancelQueries({ queryKey: keys.me });
+
       const session = client.getQueryCache().find({ queryKey: keys.me });
       client.removeQueries({ predicate: (query) => query !== session });
       client.setQueryData(keys.me, me);

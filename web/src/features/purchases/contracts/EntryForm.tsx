@@ -1,6 +1,7 @@
 import { useQueryClient } from "@tanstack/react-query";
 import { ConfigProvider, Form } from "antd";
 import { type ReactNode, useEffect, useRef, useState } from "react";
+import { ApiError } from "../../../api/errors";
 import { keys } from "../../../api/keys";
 import type { Contract, ContractEntry } from "../../../api/types";
 import { useIdempotencyKey } from "../../../api/useIdempotencyKey";
@@ -206,7 +207,7 @@ export function EntryForm({
   const own =
     c.places.find((p) => posts.some((post) => post.unit === p.code)) ??
     (c.places.length === 1 ? c.places[0] : undefined);
-  const { header, answered } = useIdempotencyKey();
+  const { header, answered, failed } = useIdempotencyKey();
   const stage = "place" in target ? c.stages[target.place - 1] : undefined;
   const [initial] = useState<Partial<Values>>(() => ({
     day: target.kind === "change" ? stage?.due : today,
@@ -230,16 +231,22 @@ export function EntryForm({
   const client = useQueryClient();
   const pays = target.kind === "payment" || target.kind === "already_paid";
   // A payment whose reply was lost is sent again unchecked, since the check would find that very payment.
-  const lastSent = useRef<string>(undefined);
+  const unanswered = useRef<string>(undefined);
   const create = async (values: Values) => {
     const body = entryOf(target, c, values);
-    if (pays && lastSent.current !== JSON.stringify(body)) {
+    if (pays && unanswered.current !== JSON.stringify(body)) {
       await requireWarningsSeen(client, c.id, values);
     }
 
-    lastSent.current = JSON.stringify(body);
-    await write(c.id, body, header(body));
-    answered();
+    try {
+      await write(c.id, body, header(body));
+      answered();
+    } catch (error) {
+      const mayHaveArrived = error instanceof ApiError && (error.unknown || error.code === "idempotency.running");
+      unanswered.current = mayHaveArrived ? JSON.stringify(body) : undefined;
+      failed(error as Error);
+      throw error;
+    }
   };
   return (
     <ConfigProvider form={{ requiredMark }}>

@@ -88,10 +88,12 @@ func (r *formReader) readPaidEvents(ctx context.Context, list []Loaded) (map[str
 		return nil, nil
 	}
 
-	// The opening of a task matters to a sum only where the form has a row for each unit or period.
-	hasRows := slices.ContainsFunc(paying, func(l Loaded) bool { return len(l.proc.Tables) > 0 })
+	// The opening of a task matters to a sum only where the form has a row for each unit, or periods are paid.
+	needsOpenings := slices.ContainsFunc(paying, func(l Loaded) bool {
+		return len(l.proc.Tables) > 0 || money.PaysPeriodically(l.proc)
+	})
 	types := slicex.Filter(money.EventTypes(), func(t procedure.EventType) bool {
-		return t != procedure.TaskOpened || hasRows
+		return t != procedure.TaskOpened || needsOpenings
 	})
 	numbers := slicex.Map(paying, func(l Loaded) string { return l.Case.Number })
 	return r.service.Lists.EventsOfCases(ctx, numbers, types)

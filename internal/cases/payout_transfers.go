@@ -236,7 +236,7 @@ func (loaded Loaded) readSum(events []procedure.Event, tr transfer) money.Sum {
 	stage, _ := loaded.proc.Stage(tr.task.Stage)
 	sumAfter := func(events []procedure.Event) money.Sum {
 		payment := money.NewPayment(loaded.proc, procedure.Intake{}, events, stage, tr.task.Set, procedure.Actor{}, nil)
-		if tr.task.Unfinished() || (tr.nth == 1 && events[len(events)-1].Seq < tr.proof.Seq) {
+		if tr.task.Unfinished() || len(events) <= tr.answered {
 			return payment.SumToPay()
 		}
 		return payment.SumPaidBy(tr.task.ID)
@@ -253,7 +253,11 @@ func (loaded Loaded) readSum(events []procedure.Event, tr transfer) money.Sum {
 	sum := sumAfter(tr.withOwnCorrections(events))
 	isCorrection := func(e procedure.Event) bool { return e.Type == procedure.CaseCorrected }
 	hasChanged := tr.inForce < tr.made || slices.ContainsFunc(events[tr.inForce+1:], isCorrection)
-	if hasChanged && !loaded.isTypedByPayer(stage, sum.Fields) {
+	switch {
+	case loaded.isTypedByPayer(stage, sum.Fields):
+	case tr.nth > 1 && tr.decided <= tr.answered: // it repeats a backdated transfer, with the corrections since then
+		return sumAfter(procedure.Restate(events[:tr.inForce+1])[:min(tr.decided, tr.inForce+1)])
+	case hasChanged:
 		return sumAfter(events[:tr.inForce+1])
 	}
 	return sum

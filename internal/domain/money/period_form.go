@@ -104,7 +104,7 @@ func (period Period) findAdjustment(events []procedure.Event) int {
 				entered = answer.moment().At
 			}
 			isReturned = false
-			if form := e.CarriedForm(); form != nil && entered.After(period.Due) {
+			if form := e.CarriedForm(); form != nil && period.hasFallenDueBy(entered) {
 				changed := procedure.NewPatch(procedure.FormBefore(events, e.Seq), form).Members()
 				if slices.ContainsFunc(changed, period.isDecidedBy) {
 					return i

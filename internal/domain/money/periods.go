@@ -90,6 +90,12 @@ func beginsPeriodAmounts(e procedure.Event) bool {
 	return e.Type == procedure.CaseMigrated && payloadOf[procedure.Migrated](e).BeginsPeriodAmounts
 }
 
+// hasFallenDueBy reports whether the period was due when an answer was given. Its end is the first moment of its due
+// day, but the answer that opens its task precedes it.
+func (period Period) hasFallenDueBy(answered time.Time) bool {
+	return answered.After(period.Due) || (!period.day.IsZero() && answered.Equal(period.Due))
+}
+
 // precedes reports whether the period has ended before the first day of a standard, which then does not apply to it.
 func (period Period) precedes(from calendar.Date) bool {
 	return !period.day.IsZero() && period.day.Before(from)

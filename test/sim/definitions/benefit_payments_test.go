@@ -1,6 +1,7 @@
 package definitions
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -164,6 +165,64 @@ func TestAnUnpaidMonthFollowsACorrectionOfItsOwnFigures(t *testing.T) {
 		payMonth(t, c, payer, 800_00)
 		requirePayments(t, payer, c, "paid 62220001 1600", "paid 62220001 1700", "paid 62220001 800")
 		require.Empty(t, sim.PaymentWarnings(c))
+	})
+}
+
+func TestAnAdjustmentOnTheDueDayLeavesThatMonth(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		c, director, payer := grantSubsistenceToAccount(w)
+		w.Advance(w.Today().AddMonths(1).End())
+		reportChange(c, director)
+		readjust(c, 1000_00)
+		sim.AgreeAt(c, "readjust_check")
+		payMonth(t, c, payer, 1600_00)
+	})
+}
+
+func TestAPeriodicAdjustmentLeavesTheMonthsThatAreDue(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		c, _, payer := grantSubsistenceToAccount(w)
+		w.Advance(w.Today().AddMonths(6).End().Add(9 * time.Hour))
+		for range 5 {
+			payMonth(t, c, payer, 1600_00)
+		}
+
+		sim.SendAnswer(c, "periodic", "changed", sim.Reply{Opinion: "家庭有变化"}).Must()
+		form := pickUpdated(c)
+		form["verified"] = 1000_00
+		sim.SendAnswer(c, "adjust", "adjust", sim.Reply{Opinion: "收入有变化", Form: form}).Must()
+		sim.AgreeAt(c, "adjust_check")
+		payMonth(t, c, payer, 1600_00)
+
+		listed := slicex.Map(payer.ListPayments(), func(row sim.Payment) int64 { return row.Fen })
+		require.Equal(t, slices.Repeat([]int64{1600_00}, 6), listed)
+	})
+}
+
+func TestAReplacedFigureIsCorrectedByUndoingTheAdjustment(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		c, director, payer := grantSubsistenceToAccount(w)
+		granted := w.Today()
+		w.Advance(granted.AddMonths(2).End().Add(time.Hour))
+		adjust := func() {
+			reportChange(c, director)
+			readjust(c, 1000_00)
+			sim.AgreeAt(c, "readjust_check")
+		}
+		adjust()
+
+		head := w.Actor(payer.Unit, procedure.StreetHead)
+		for _, step := range []struct {
+			by     *sim.Actor
+			income int64
+		}{{head, 0}, {payer, 200_00}} {
+			sim.Correct(c, step.by, sim.Object{"verified": step.income}).Must()
+			sim.ConfirmCorrection(c)
+		}
+
+		adjust()
+		w.Advance(granted.AddMonths(3).AddDays(3).Start())
+		requirePayments(t, payer, c, "due 62220001 1400", "due 62220001 1400", "due 62220001 600")
 	})
 }
 

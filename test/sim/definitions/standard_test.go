@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/domain/payments"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
 	"gongzhi/procedure/slicex"
@@ -174,6 +175,39 @@ func TestStandard_APaymentThatIsEnteredLateHasItsArrear(t *testing.T) {
 		}
 		require.Empty(t, a.arrears())
 	})
+}
+
+func TestStandard_AReturnedPaymentGetsItOnlyAsAnArrear(t *testing.T) {
+	for _, stage := range []string{"first_pay", "yearly_pay"} {
+		t.Run(stage, func(t *testing.T) {
+			sim.Story(t, func(w *sim.World) {
+				a := newAllowances(t, w)
+				c, _ := a.grant()
+				var earlier []string
+				if stage == "yearly_pay" {
+					sim.SendAnswer(c, "first_pay", "paid", sim.Reply{By: a.bureau}).Must()
+					w.Advance(w.Now().AddDate(1, 0, 2))
+					sim.SendAnswer(c, "alive", "same", sim.Reply{Form: sim.Object{"age": 82}}).Must()
+					earlier = []string{"paid 62220001 100"}
+				}
+				requireLast := func(want ...string) payments.Row {
+					rows := requirePayments(t, a.bureau, c, slices.Concat(earlier, want)...)
+					require.Equal(t, []int64{50_00}, a.arrears())
+					return rows[len(rows)-1]
+				}
+
+				from := w.Today().AddDays(1)
+				w.Advance(w.Now().AddDate(0, 0, 3))
+				a.apply(150_00, from)
+				sim.SendAnswer(c, stage, "paid", sim.Reply{By: a.bureau, Happened: from.String()}).Must()
+				returnPayment(a.bureau, requireLast("paid 62220001 100")).Must()
+				sim.ConfirmCorrection(c)
+
+				repeatPayment(a.bureau, requireLast("returned 62220001 100", "due 62220001 100")).Must()
+				requireLast("returned 62220001 100", "paid 62220001 100")
+			})
+		})
+	}
 }
 
 func TestStandard_WaitsForItsApproverAndItsDay(t *testing.T) {

@@ -31,6 +31,18 @@ func (r *Reader) CaseAmounts(ctx context.Context, numbers []string) (map[string]
 	return amounts, nil
 }
 
+// listReachedStages returns the stages in which an ended case of a designed procedure has had a task, and nothing for
+// any other case.
+func (r *Reader) listReachedStages(tx *gorm.DB, c caseDoc) (stages []string, err error) {
+	if c.State.Open() || r.isBuiltIn(c.Kind) {
+		return nil, nil
+	}
+
+	result := tx.Raw("SELECT DISTINCT coalesce(?, '') FROM tasks WHERE case_number = ?", r.bodyMember("stage"), c.Number).
+		Scan(&stages)
+	return stages, db.ErrorOf(result, "read the stages of a case")
+}
+
 // sumAmounts takes two queries of case numbers: the cases that include others, and all that match.
 const sumAmounts = `SELECT count(*), count(CASE WHEN is_part THEN 1 END),
 		CAST(sum(CASE WHEN NOT is_part THEN fen END) AS BIGINT)

@@ -202,7 +202,11 @@ func (r *Reader) saveFormWords(tx *gorm.DB, forms []searchForm) error {
 			CaseNumber: f.kase.Number,
 			Words:      strings.ReplaceAll(SearchText(append(found.texts, p.Name)...), "\x00", ""),
 		}
-		if amount := money.FindCaseAmount(*p, f.kase.State, form); amount != nil {
+		reached, err := r.listReachedStages(tx, f.kase)
+		if err != nil {
+			return err
+		}
+		if amount := money.FindCaseAmount(*p, f.kase.State, reached, form); amount != nil {
 			row.Fen = &amount.Fen
 			row.AmountTitle, row.PartOf = amount.Title, strings.ReplaceAll(amount.PartOf, "\x00", "")
 		}

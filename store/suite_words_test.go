@@ -67,7 +67,8 @@ func testAmountAtTheEnd(t *testing.T, b storetest.Bundle) {
 	d.Draft = nil
 	require.NoError(t, b.SaveDefinition(t.Context(), d, version, record.AuditEntry{}))
 
-	script := storetest.File(t, b.Store, d.Kind, "XW", "0101", storetest.Now, `{"asked":900,"advanced":200}`)
+	script := storetest.File(t, b.Store, d.Kind, "XW", "0101", storetest.Now, `{"advanced":200,"remainder":600}`)
+	script.OpenTask("advance", procedure.Holder{Unit: "0101", Role: procedure.CommunityDirector}, nil)
 	storetest.AppendAll(t, b, script)
 	amounts, err := b.CaseAmounts(t.Context(), []string{script.Number})
 	require.NoError(t, err)

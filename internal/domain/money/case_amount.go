@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // This file finds the one sum that stands for a case in the list of cases. Everybody who sees the case sees this sum,
@@ -38,8 +39,11 @@ func readField[T any](form amountForm, field string) T {
 	return value
 }
 
-// FindCaseAmount returns the amount of a case with a state and a form, or nil.
-func FindCaseAmount(p procedure.Procedure, state procedure.CaseState, text json.RawMessage) *CaseAmount {
+// FindCaseAmount returns the amount of a case with a state and a form, or nil. reached are the stages in which an ended
+// case of a designed procedure has had a task.
+func FindCaseAmount(
+	p procedure.Procedure, state procedure.CaseState, reached []string, text json.RawMessage,
+) *CaseAmount {
 	var form amountForm
 	if json.Unmarshal(text, &form) != nil {
 		return nil
@@ -57,7 +61,7 @@ func FindCaseAmount(p procedure.Procedure, state procedure.CaseState, text json.
 	case "purchase":
 		return asPartOf(form.firstOf(p, "budget"), form.dividedPurchase())
 	}
-	return form.sumOfPayouts(p, state)
+	return form.sumOfPayouts(p, state, reached)
 }
 
 func asPartOf(amount *CaseAmount, whole string) *CaseAmount {
@@ -100,25 +104,28 @@ func (form amountForm) dividedPurchase() string {
 	return origin.Case
 }
 
-// sumOfPayouts returns what the stages of a designed procedure pay together, once the last of these amounts is known
-// or the case has ended. The limit that they share stands in only while none is known, since the later payments may be
-// alternatives that the case never reaches.
-func (form amountForm) sumOfPayouts(p procedure.Procedure, state procedure.CaseState) *CaseAmount {
+// sumOfPayouts returns what the stages of a designed procedure pay together. Payments may be alternatives, so several
+// amounts are added only when the case has ended, and only those whose stages it has reached. The limit that they share
+// stands in while none is known.
+func (form amountForm) sumOfPayouts(p procedure.Procedure, state procedure.CaseState, reached []string) *CaseAmount {
 	paid, limits := listPayoutFields(p)
 	if len(paid) == 0 || followsFromPrivate(p, slices.Concat(paid, limits)) {
 		return nil
 	}
 
-	isKnown := func(field string) bool { return readField[*int64](form, field) != nil }
-	if !slices.ContainsFunc(paid, isKnown) {
+	known := slicex.Filter(paid, func(field string) bool { return readField[*int64](form, field) != nil })
+	if len(known) == 0 {
 		if len(limits) > 1 || state == procedure.Completed {
 			return nil
 		}
 		return form.firstOf(p, limits[0])
 	}
 
+	if len(known) > 1 {
+		known = slicex.Filter(known, func(field string) bool { return isPaidIn(p, reached, field) })
+	}
 	last := paid[len(paid)-1]
-	if state.Open() && !isKnown(last) {
+	if len(known) == 0 || (state.Open() && !slices.Contains(known, last)) {
 		return nil
 	}
 
@@ -126,10 +133,17 @@ func (form amountForm) sumOfPayouts(p procedure.Procedure, state procedure.CaseS
 	if len(paid) > 1 {
 		sum.Title = "各次付款合计"
 	}
-	for _, field := range paid {
+	for _, field := range known {
 		sum.Fen += readField[int64](form, field)
 	}
 	return sum
+}
+
+// isPaidIn reports whether one of the named stages pays the amount in a field.
+func isPaidIn(p procedure.Procedure, stages []string, field string) bool {
+	return slices.ContainsFunc(p.Stages, func(s procedure.Stage) bool {
+		return s.Pays != nil && s.Pays.Amount == field && slices.Contains(stages, s.Name)
+	})
 }
 
 // listPayoutFields returns the fields that a designed procedure pays and their limits, each once. It returns none if a

@@ -10,6 +10,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/catalog"
 	"gongzhi/procedure/flow"
+	"gongzhi/procedure/slicex"
 )
 
 func publish(t *testing.T, d *flow.Definition) procedure.Procedure {
@@ -41,7 +42,7 @@ func TestFindCaseAmount(t *testing.T) {
 		{kind: "claim", form: `{"total":120}`, fen: 120},
 		{kind: "fund", form: `{"quota":9000}`, fen: none},
 		{kind: "relief", form: `{"asked":900,"advanced":200}`, fen: none},
-		{kind: "relief", form: `{"advanced":200,"amount":800,"deducted":200,"remainder":600}`, fen: 800},
+		{kind: "relief", form: `{"amount":600,"remainder":600}`, fen: 600},
 		{kind: "allowance", form: `{"amount":100}`, fen: none},
 		{kind: "leave", form: `{}`, fen: none},
 	} {
@@ -50,7 +51,7 @@ func TestFindCaseAmount(t *testing.T) {
 			p = publish(t, flow.Template(c.kind))
 		}
 
-		amount := money.FindCaseAmount(p, procedure.Running, json.RawMessage(c.form))
+		amount := money.FindCaseAmount(p, procedure.Running, nil, json.RawMessage(c.form))
 		if c.fen == none {
 			require.Nil(t, amount, c)
 			continue
@@ -83,7 +84,7 @@ func TestALimitStandsOnlyUntilAPaymentIsKnown(t *testing.T) {
 		{state: procedure.Completed, form: `{"asked":900,"advanced":200}`, fen: 200},
 		{state: procedure.Running, form: `{"asked":900,"remainder":600}`, fen: 600},
 	} {
-		amount := money.FindCaseAmount(p, c.state, json.RawMessage(c.form))
+		amount := money.FindCaseAmount(p, c.state, nil, json.RawMessage(c.form))
 		if c.fen == 0 {
 			require.Nil(t, amount, c)
 			continue
@@ -93,12 +94,25 @@ func TestALimitStandsOnlyUntilAPaymentIsKnown(t *testing.T) {
 	}
 }
 
+func TestAlternativeAmountsAreNotAdded(t *testing.T) {
+	t.Parallel()
+	p := publish(t, flow.Template("relief"))
+	paying := slicex.FilterMap(p.Stages, func(s procedure.Stage) (string, bool) { return s.Name, s.Pays != nil })
+	require.Len(t, paying, 2)
+	both := json.RawMessage(`{"advanced":200,"remainder":600}`)
+
+	require.Nil(t, money.FindCaseAmount(p, procedure.Running, nil, both))
+	require.Nil(t, money.FindCaseAmount(p, procedure.Rejected, nil, both))
+	require.EqualValues(t, 600, money.FindCaseAmount(p, procedure.Completed, paying[1:], both).Fen)
+	require.EqualValues(t, 800, money.FindCaseAmount(p, procedure.Completed, paying, both).Fen)
+}
+
 func TestAPrivateAmountIsNotListed(t *testing.T) {
 	t.Parallel()
 	for _, private := range []string{"total", "receipts"} {
 		d := flow.Template("claim")
 		d.Field(private).Only = []string{"pay"}
-		amount := money.FindCaseAmount(publish(t, d), procedure.Running, json.RawMessage(`{"total":120}`))
+		amount := money.FindCaseAmount(publish(t, d), procedure.Running, nil, json.RawMessage(`{"total":120}`))
 		require.Nil(t, amount, private)
 	}
 }

@@ -4,8 +4,8 @@ import (
 	"context"
 	"time"
 
+	platformclock "gongzhi/internal/clock"
 	"gongzhi/internal/engine"
-	"gongzhi/procedure"
 	"gongzhi/server/opsapi"
 	"gongzhi/store/stores"
 	"gongzhi/worker"
@@ -87,20 +87,10 @@ func (v vitals) Database(ctx context.Context) (opsapi.DatabaseFigures, error) {
 	f.Lag = int64(secondsSince(now, stored))
 	var oldest *time.Time
 	if f.Outbox, oldest, err = v.store.OutboxBacklog(ctx); err == nil && oldest != nil {
-		f.OutboxLag = int64(engineTimeSince(v.clock.Mapping(), now, *oldest).Seconds())
+		f.OutboxLag = int64(platformclock.EngineTimeSince(v.clock.Mapping(), now, *oldest).Seconds())
 	}
 
 	return f, err
-}
-
-// engineTimeSince returns the engine time that has passed since at, a moment of case time. In a demonstration it is at
-// most the time since the last jump, because what fell due in the skipped days is dated on those days.
-func engineTimeSince(clock procedure.Clock, now, at time.Time) time.Duration {
-	span := clock.Sleep(max(0, clock.Case(now).Sub(at)))
-	if clock.Since.IsZero() {
-		return span
-	}
-	return min(span, max(0, now.Sub(clock.Since)))
 }
 
 // Engine returns the engine's version and latency, and how long it retains histories.

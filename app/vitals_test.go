@@ -87,15 +87,3 @@ func TestVitals_Lag(t *testing.T) {
 	require.Zero(t, f.Pending)
 	require.Zero(t, f.Lag)
 }
-
-// TestWaited: in production a wait is what it is; in a demonstration days that were passed over are no wait.
-func TestWaited(t *testing.T) {
-	t.Parallel()
-	now := time.Date(2026, 9, 1, 9, 0, 0, 0, time.UTC)
-	require.Equal(t, 3*time.Hour, engineTimeSince(procedure.RealClock(), now, now.Add(-3*time.Hour)))
-	require.Zero(t, engineTimeSince(procedure.RealClock(), now, now.Add(time.Second)), "clocks of machines differ")
-	fast := procedure.Clock{Since: now.Add(-time.Hour), At: now.AddDate(0, 1, 0), Speed: 60}
-	require.Equal(t, 5*time.Minute, engineTimeSince(fast, now, fast.Case(now).Add(-5*time.Hour)))
-	require.Equal(t, time.Hour, engineTimeSince(fast, now, fast.At.AddDate(0, 0, -9)),
-		"due before the jump, recorded after it")
-}

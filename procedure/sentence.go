@@ -210,10 +210,17 @@ func (s Situation) describeStopped() Sentence {
 }
 
 // describePause returns the status of a paused clock: whom or what the case waits for, until and since when, and the
-// time left afterwards.
+// time left afterwards. A case that was paused after its deadline stays late.
 func (s Situation) describePause() Sentence {
 	p, now := s.Pause, s.Now
-	w := sentenceBuilder{}.addPlain("已暂停计时：")
+	isLate := slices.ContainsFunc(s.Open, func(o Pending) bool { return o.Pause != nil && o.Card == CardRed })
+
+	w := sentenceBuilder{}
+	if isLate {
+		w = w.addStrong("已超期").addPlain("，")
+	}
+
+	w = w.addPlain("已暂停计时：")
 	switch {
 	case p.IsDeferral:
 		w = w.addStrong(p.For).addPlain("，等待下次会议审定")
@@ -230,6 +237,11 @@ func (s Situation) describePause() Sentence {
 		w = w.addPlain("等待 ").addStrong(p.Who)
 	default:
 		w = w.addPlain(p.For)
+	}
+
+	if isLate {
+		w = w.addPlain("。" + formatDay(p.Since, now) + "暂停时已过期限，超期天数继续计算")
+		return w.addPlain("。" + citeBasis(Basis{Text: p.Basis})).build(ToneRed)
 	}
 
 	w = w.addPlain("，自" + formatDay(p.Since, now) + "起不计入期限")

@@ -104,6 +104,16 @@ func TestSituationSay(t *testing.T) {
 			tone: TonePaused,
 		},
 		{
+			name: "paused after the deadline",
+			in: Situation{
+				State: Running,
+				Pause: &Standing{For: "听证", Since: now},
+				Open:  []Pending{{Card: CardRed, Pause: &Standing{}}},
+			},
+			want: "**已超期**，已暂停计时：听证。9月21日（周一）暂停时已过期限，超期天数继续计算。",
+			tone: ToneRed,
+		},
+		{
 			name: "paused by a person",
 			in:   Situation{State: Running, Pause: &Standing{Who: "示例-钱二", For: "听证", Since: now}},
 			want: "已暂停计时：等待听证的结果，由 **示例-钱二** 登记，自9月21日（周一）起不计入期限。",

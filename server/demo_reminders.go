@@ -19,7 +19,7 @@ const maxReminders = 5000
 type RemindedCase struct {
 	Case      string `json:"case" doc:"the number of the case"`
 	Title     string `json:"title" doc:"the title of the case"`
-	Reminders int    `json:"reminders" doc:"the number of reminders that were sent, including reports to a superior; one that would only repeat another message is not sent"`
+	Reminders int    `json:"reminders" doc:"the number of reminders that were sent, without reports to a superior; one that would only repeat another message is not sent"`
 	Rung      string `json:"rung" enum:"red,escalate,due,yellow,early" doc:"the level of the reminder that matters most"`
 	Who       string `json:"who" doc:"the people or the unit that the task of that reminder waits for"`
 }

@@ -6,6 +6,7 @@ import (
 	"database/sql"
 	"fmt"
 
+	"gongzhi/internal/notify"
 	"gongzhi/internal/platform/dberror"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -156,12 +157,14 @@ func (r *Reader) VisibleReminders(
 }
 
 // CountSentReminders returns, by case, how many reminders between two positions of the feed have gone to somebody.
+// Reports to a superior are not counted.
 func (r *Reader) CountSentReminders(ctx context.Context, after, upTo int64) (map[string]int, error) {
 	numbers, err := db.Gather(r.db.Read(ctx), "the sent reminders", db.ScanText, `SELECT case_number FROM changes
 		WHERE id > ? AND id <= ? AND type = ? AND EXISTS (SELECT 1 FROM deliveries
 			WHERE deliveries.case_number = changes.case_number
-			AND deliveries.source = changes.case_number || '.' || CAST(changes.seq AS TEXT))`,
-		after, upTo, string(procedure.TaskReminded))
+			AND deliveries.source = changes.case_number || '.' || CAST(changes.seq AS TEXT)
+			AND deliveries.kind <> ?)`,
+		after, upTo, string(procedure.TaskReminded), string(notify.Escalated))
 
 	counts := map[string]int{}
 	for _, number := range numbers {

@@ -45,6 +45,11 @@ func testTaskNews(t *testing.T, b storetest.Bundle) {
 	require.Len(t, second.People, 1, "li is recused")
 	require.Zero(t, second.CountReminders())
 	require.Zero(t, second.Arrivals())
+
+	tasks[0].Paused, tasks[0].Day = true, ""
+	news, err = b.TaskNews(t.Context(), tasks[:1], nil, late)
+	require.NoError(t, err)
+	require.Equal(t, 1, news[tasks[0].ID].CountReminders(), "a pause takes no reminder back")
 }
 
 // testNewsAcrossCases: one message of no case announces the tasks of several cases, and each of them says so.

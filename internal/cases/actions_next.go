@@ -237,7 +237,7 @@ func (loaded Loaded) describePeriod(stage procedure.Stage) string {
 	case i < 0:
 		return "，" + period.String() + "内"
 	case loaded.deadlines[i].State == "running":
-		return "，期限仍为" + loaded.deadlines[i].Deadline.Day.Seen(loaded.now)
+		return "，该环节的期限仍为" + loaded.deadlines[i].Deadline.Day.Seen(loaded.now)
 	case loaded.deadlines[i].State == "paused":
 		return "，按暂停前的期限继续计时"
 	}

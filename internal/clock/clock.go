@@ -24,3 +24,13 @@ func (c Clock) Now() time.Time { return c.Mapping().Case(c.Engine()) }
 
 // Today returns the current date in case time and China's time zone, as 2026-09-28.
 func (c Clock) Today() string { return calendar.DateOf(c.Now()).String() }
+
+// EngineTimeSince returns the real time from the case time at to the engine time now. What a jump of the demo's
+// clock has skipped does not count, so the result is at most the time since the last jump.
+func EngineTimeSince(mapping procedure.Clock, now, at time.Time) time.Duration {
+	span := mapping.Sleep(max(0, mapping.Case(now).Sub(at)))
+	if mapping.Since.IsZero() {
+		return span
+	}
+	return min(span, max(0, now.Sub(mapping.Since)))
+}

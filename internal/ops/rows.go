@@ -22,6 +22,7 @@ const (
 	Unread    Reason = "unread"
 	Read      Reason = "read"
 	Suspended Reason = "suspended"
+	Paused    Reason = "paused"
 	LateDuty  Reason = "late_duty"
 	Vacant    Reason = "vacant"
 	Disabled  Reason = "disabled"
@@ -36,6 +37,7 @@ var reasonTitles = map[Reason]string{
 	Unread:    "未读",
 	Read:      "已读未办",
 	Suspended: "已挂起",
+	Paused:    "超期后暂停",
 	LateDuty:  "应办事项未办",
 	Vacant:    "岗位空缺",
 	Disabled:  "账号已停用",
@@ -171,6 +173,8 @@ func reasonOf(i Incident, task record.Task) Reason {
 		return Reason(i.Kind)
 	case task.Suspended != nil:
 		return Suspended
+	case task.Paused:
+		return Paused
 	case task.ReadAt != nil:
 		return Read
 	}

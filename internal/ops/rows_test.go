@@ -94,3 +94,9 @@ func TestRow_LastRemedy(t *testing.T) {
 	row.Source.CuredBy = Retry
 	require.Equal(t, Retry, last())
 }
+
+func TestRows_ALateTaskSaysThatItIsPaused(t *testing.T) {
+	t.Parallel()
+	task := record.Task{ID: "A.1", Paused: true, ReadAt: new(morning)}
+	require.Equal(t, "超期后暂停", reasonOf(Incident{Kind: Overdue, State: Open}, task).Title())
+}

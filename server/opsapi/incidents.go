@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
+	"gongzhi/internal/clock"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -145,7 +146,7 @@ func (s *Service) detectorRuns(ctx context.Context) (RunsView, error) {
 		case r.LastOK == nil:
 			v.Lag = -1
 		default:
-			v.Lag = max(v.Lag, int64(v.Now.Sub(*r.LastOK)/time.Second))
+			v.Lag = max(v.Lag, seconds(clock.EngineTimeSince(s.Clock.Mapping(), s.Clock.Engine(), *r.LastOK)))
 		}
 	}
 

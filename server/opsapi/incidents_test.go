@@ -12,6 +12,7 @@ import (
 
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
+	"gongzhi/procedure"
 	"gongzhi/server/opsapi"
 	"gongzhi/server/servertest"
 )
@@ -110,6 +111,17 @@ func TestIncidents_Runs(t *testing.T) {
 	require.Equal(t, "长期未办", v.Runs[1].Title)
 	ran(w, ops.Run{Kind: ops.Circling, Error: "no answer"}, 0) // as ever
 	require.Equal(t, int64(-1), servertest.Read[opsapi.RunsView](t, c.Do(http.MethodGet, "/incidents/runs", nil)).Lag)
+}
+
+func TestIncidents_AJumpOfTheClockMakesNoRunStale(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	c := w.As("operator")
+	ran(w, ops.Run{Kind: ops.Overdue}, 0)
+	w.Clock = procedure.Clock{Since: w.Now.Add(-time.Second), At: w.Now.Add(23 * time.Hour), Speed: 1}
+
+	v := servertest.Read[opsapi.RunsView](t, c.Do(http.MethodGet, "/incidents/runs", nil))
+	require.Equal(t, "检测于 1 秒前", v.Fresh.Text)
 }
 
 func TestIncidents_Sweep(t *testing.T) {

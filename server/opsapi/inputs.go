@@ -56,6 +56,7 @@ type RemedyOrder struct {
 	Files    []string             `json:"files,omitempty" maxItems:"50" doc:"the ids of the files with an outside body's answer"`
 
 	secondPerson string // the name of the second person, once he has approved
+	details      string // of the confirmed proposal: see describeOrder
 	extendsCase  bool   // the extension is that of an emergency's period, and not of a task
 }
 

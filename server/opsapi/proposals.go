@@ -245,6 +245,7 @@ func (s *Service) confirmProposal(
 	}
 
 	order = order.confirmedBy(access.From(ctx).User.Title())
+	order.details = p.Details
 	if p.Incident == "" {
 		return rest.Answer(s.applyCaseRepair(access.NewContext(ctx, proposer), order, p.Cases[0])), nil
 	}

@@ -64,6 +64,8 @@ func (s *Service) repairAndDescribe(ctx context.Context, order RemedyOrder, a op
 	case err != nil:
 		s.Logger.ErrorContext(ctx, "remedy failed", "remedy", order.Remedy, "case", a.Number, "error", err)
 		result.Text = "系统出错，处置失败。请稍后重试或联系运维人员。"
+	case order.ReturnTo != "" && order.details != "":
+		result.Text = "已" + order.details + "。"
 	case order.Remedy == ops.Rewind:
 		result.Text = "已重试，是否恢复以检测结果为准。"
 	}

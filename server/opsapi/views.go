@@ -94,7 +94,7 @@ type RunView struct {
 type RunsView struct {
 	Now  time.Time `json:"now"`
 	Runs []RunView `json:"runs"`
-	// Lag is how stale the incident list may be, in seconds of case time: the age of the oldest last successful run.
+	// Lag is how stale the incident list may be, in seconds of real time: the age of the oldest last successful run.
 	// It is -1 if a detector has never succeeded.
 	Lag   int64            `json:"lag"`
 	Fresh module.Condition `json:"fresh" doc:"the freshness of the incident list: how old it may be"`

@@ -64,7 +64,10 @@ func (r *Reader) TaskNews(
 		for _, t := range some {
 			news := notify.TaskNews{People: people.recipientsOf(notify.ToHolderOf(t), recused[t.ID])}
 			all[t.ID] = news
-			if day := max(t.Day, t.Expected); day != "" && day <= today {
+
+			day := max(t.Day, t.Expected)
+			hadEarlierDay := t.Paused || t.Reminded > 0 // a pause removes the day, and an extension moves it
+			if hadEarlierDay || (day != "" && day <= today) {
 				digested = append(digested, t)
 				readers = append(readers, slicex.Map(news.People, func(p notify.Person) string { return p.User })...)
 			}

@@ -234,7 +234,7 @@ describe("运行监控", () => {
 
     await enter(page, "dc.hua", "/ops");
     const theirs = page.locator(".ops-proposals li", { hasText: empty });
-    await theirs.getByRole("button", { name: "同意并执行" }).click();
+    await theirs.getByRole("button", { name: /^同\s?意$/ }).click();
     await theirs.getByRole("textbox").fill("情况属实。");
     await shot(page, "ops-second");
     await theirs.locator(".ant-btn-primary").click();
@@ -253,7 +253,7 @@ describe("运行监控", () => {
 
     await enter(page, "dc.hua", "/ops");
     const proposal = page.locator(".ops-proposals li", { hasText: late });
-    await proposal.getByRole("button", { name: "同意并执行" }).click();
+    await proposal.getByRole("button", { name: /^同\s?意$/ }).click();
     await proposal.getByRole("textbox").fill("情况属实。");
     await proposal.locator(".ant-btn-primary").click();
     await page.locator(".ops-outcome-good").waitFor();

@@ -46,7 +46,7 @@ func TestTheJointReviewSeesTheHearingsAndTheDayOfTheDecision(t *testing.T) {
 		day, err := calendar.ParseDate(task.Task.Day)
 		require.NoError(t, err)
 		day = sim.AddWorkingDays(day, admissionMeetingDays)
-		sim.RequireWords(t, task.Actions[0].Next, "联席会议审定", "期限仍为"+day.Seen(w.Today().Start()))
+		sim.RequireWords(t, task.Actions[0].Next, "联席会议审定", "该环节的期限仍为"+day.Seen(w.Today().Start()))
 		require.NotContains(t, task.Actions[0].Next, "个工作日内", "the period of the decision runs already")
 	})
 }

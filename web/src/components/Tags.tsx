@@ -40,7 +40,11 @@ export function DueTag({ day, due, left, card, paused, suspended, expected, begi
     return <span className="due due-paused">已挂起</span>;
   }
   if (paused) {
-    return <span className="due due-paused">{card === "red" ? "超期后暂停计时" : "已暂停计时"}</span>;
+    return card === "red" ? (
+      <span className="due text-late">超期后暂停计时</span>
+    ) : (
+      <span className="due due-paused">已暂停计时</span>
+    );
   }
   if (optional) {
     return <span className="due due-none">可选</span>;

@@ -22,7 +22,7 @@ export default function ClockNote({ note }: { note: Note }) {
   }, [client, pathname, openedAt]);
 
   return (
-    <div className="demo-note" role="status">
+    <div className={"hint" in note ? "demo-note demo-hint" : "demo-note"} role="status">
       <Button
         type="text"
         size="small"

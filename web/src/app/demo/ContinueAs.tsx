@@ -73,7 +73,8 @@ function NextPerson({ login, name, to }: { login: string; name: string; to: stri
 
 /** Lets a visitor of the fictional district go on as the inspector, who confirms a remedy that needs a second person. */
 export function ConfirmAs({ to }: { to: string }) {
-  const english = "This needs a second person. Continue as the inspector, and agree (同意).";
+  const english =
+    "This needs a second person. Continue as the inspector, agree (同意), type any reason (理由), and confirm.";
   return <Handover login={inspector} to={to} label="以复核人身份继续" english={english} />;
 }
 

@@ -15,6 +15,8 @@ const rungs: Record<RemindedCase["rung"], { label: string; tag: string }> = {
 
 const counted = (n: number, noun: string) => `${n} ${noun}${n === 1 ? "" : "s"}`;
 
+const countReminders = (cases: RemindedCase[]) => cases.reduce((sum, c) => sum + c.reminders, 0);
+
 interface Props {
   days: number;
   cases: RemindedCase[];
@@ -23,7 +25,8 @@ interface Props {
 
 /** Says how far the clock has moved, and which cases have sent reminders meanwhile. */
 export function JumpOutcome({ days, cases, english }: Props) {
-  const reminders = cases.reduce((sum, c) => sum + c.reminders, 0);
+  const reminders = countReminders(cases);
+  const others = cases.slice(shownRows);
   const red = cases.filter((c) => c.rung === "red").length;
   const escalated = cases.filter((c) => c.rung === "escalate").length;
   const soon = cases.length - red - escalated;
@@ -55,11 +58,16 @@ export function JumpOutcome({ days, cases, english }: Props) {
           <li key={c.case}>
             <span className={`tag ${rungs[c.rung].tag}`}>{rungs[c.rung].label}</span>
             <Link to={`/cases/${encodeURIComponent(c.case)}`}>{c.title}</Link>
-            {c.reminders > 0 ? <Person name={c.who} /> : <span className="muted">未另发提醒</span>}
+            {c.reminders > 0 && <Person name={c.who} />}
+            <span className="muted">{c.reminders > 0 ? `${c.reminders} 次` : "未另发提醒"}</span>
           </li>
         ))}
       </ul>
-      {cases.length > shownRows && <p className="muted">另有 {cases.length - shownRows} 件</p>}
+      {others.length > 0 && (
+        <p className="muted">
+          另有 {others.length} 件，提醒 {countReminders(others)} 次
+        </p>
+      )}
     </>
   );
 }

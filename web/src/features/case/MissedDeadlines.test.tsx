@@ -21,3 +21,7 @@ test("lists each missed deadline once, with who held the task", () => {
 test("shows nothing for a timely case", () => {
   expect(show([{ id: "1", title: "形式审查" }], [{ clock: "total" }])).toBe("");
 });
+
+test("a task that was paused after its deadline is still late", () => {
+  expect(show([{ id: "1", title: "形式审查", paused: true, card: "red", missed }], [])).toContain(">已超期 1 项<");
+});

@@ -11,9 +11,15 @@ export function MissedDeadlines({ detail }: { detail: Pick<CaseDetail, "tasks" |
   if (lines.length === 0) {
     return null;
   }
+
+  const stillLate = tasks.filter((t) => !t.closed_at && !t.suspended && t.card === "red").length;
+  const counts = [
+    stillLate > 0 && `已超期 ${stillLate} 项`,
+    lines.length > stillLate && `曾超期 ${lines.length - stillLate} 项`,
+  ];
   return (
     <details className="panel panel-pad" open={lines.length <= 3}>
-      <summary>曾超期 {lines.length} 项</summary>
+      <summary>{counts.filter(Boolean).join("，")}</summary>
       <ul>
         {lines.map((l) => (
           <li key={l.id}>

@@ -19,8 +19,8 @@ interface Column {
 const columns: Column[] = [
   { title: "办件", key: "title", render: (c) => <TitleCell of={c} /> },
   { title: "编号", key: "number", width: 136, render: (c) => c.number },
-  { title: "环节", key: "step", width: 144, render: (c) => <StepCell of={c} /> },
-  { title: "当前办理人", key: "holder", width: 208, render: (c) => <HolderCell of={c} /> },
+  { title: "环节", key: "step", width: 128, render: (c) => <StepCell of={c} /> },
+  { title: "当前办理人", key: "holder", width: 248, render: (c) => <HolderCell of={c} /> },
   { title: "期限", key: "due", width: 132, sort: "due", render: (c) => <TimeLeftCell of={c} /> },
   { title: "发起", key: "started", width: 96, sort: "started", render: (c) => <StartCell of={c} /> },
   { title: "金额（元）", key: "amount", width: 120, sort: "amount", render: (c) => <AmountCell of={c} /> },

@@ -70,7 +70,7 @@ export function HolderCell({ of: c }: { of: Case }) {
         <AwaitedPerson of={c.awaited} fallback={withWaitWords(c).next_who} />
       </span>
       {c.open_tasks > 1 && !cause && <span className="muted">等 {c.open_tasks} 项</span>}
-      {cause && <span className="tag tag-yellow">{cause}</span>}
+      {cause && !c.awaited?.nobody && <span className="tag tag-yellow">{cause}</span>}
       {c.late && !cause && <UrgeButton of={c.awaited} />}
     </span>
   );

@@ -62,24 +62,16 @@ function ProposalLine({ of, onDone }: { of: Proposal; onDone: (result: RemedyRes
       </p>
       {of.why_not && <p className="muted">{of.why_not}</p>}
       {!of.may_decide && (of.incident || of.remedy) && <ConfirmAs to="/ops" />}
-      {of.may_decide && (
+      {of.may_decide && answer === undefined && (
         <div className="row">
-          <Button danger aria-expanded={answer === true} onClick={() => setAnswer(true)}>
-            同意并执行
+          <Button danger onClick={() => setAnswer(true)}>
+            同意
           </Button>
-          <Button aria-expanded={answer === false} onClick={() => setAnswer(false)}>
-            不同意
-          </Button>
+          <Button onClick={() => setAnswer(false)}>不同意</Button>
         </div>
       )}
       {answer !== undefined && (
-        <DecideForm
-          key={String(answer)}
-          id={of.id}
-          yes={answer}
-          onCancel={() => setAnswer(undefined)}
-          onDone={onDone}
-        />
+        <DecideForm id={of.id} yes={answer} onCancel={() => setAnswer(undefined)} onDone={onDone} />
       )}
     </li>
   );

@@ -64,13 +64,15 @@ export function HolderCell({ of: c }: { of: Case }) {
   if (!c.next_who && !cause) {
     return <span className="muted">系统处理中</span>;
   }
+
+  const isSaidByName = cause === "无人可办" && c.awaited?.nobody; // as in 李四（账号已停用）
   return (
     <span className="cases-who">
       <span>
         <AwaitedPerson of={c.awaited} fallback={withWaitWords(c).next_who} />
       </span>
       {c.open_tasks > 1 && !cause && <span className="muted">等 {c.open_tasks} 项</span>}
-      {cause && !c.awaited?.nobody && <span className="tag tag-yellow">{cause}</span>}
+      {cause && !isSaidByName && <span className="tag tag-yellow">{cause}</span>}
       {c.late && !cause && <UrgeButton of={c.awaited} />}
     </span>
   );

@@ -210,6 +210,33 @@ func TestStandard_AReturnedPaymentGetsItOnlyAsAnArrear(t *testing.T) {
 	}
 }
 
+func TestStandard_NoCorrectionAddsItToAReturnedPayment(t *testing.T) {
+	for name, isBackdated := range map[string]bool{"entered late": true, "entered at once": false} {
+		t.Run(name, func(t *testing.T) {
+			sim.Story(t, func(w *sim.World) {
+				a := newAllowances(t, w)
+				c, director := a.grant()
+				from := w.Today().AddDays(1)
+				w.Advance(w.Now().AddDate(0, 0, 3))
+				if isBackdated {
+					a.apply(150_00, from)
+					sim.SendAnswer(c, "first_pay", "paid", sim.Reply{By: a.bureau, Happened: from.String()}).Must()
+				} else {
+					sim.SendAnswer(c, "first_pay", "paid", sim.Reply{By: a.bureau}).Must()
+					a.apply(150_00, from)
+				}
+				returnPayment(a.bureau, sim.PaymentsOf(c, a.bureau)[0]).Must()
+				sim.ConfirmCorrection(c)
+
+				card := identity.NewCard("990101", w.Today().AddMonths(-87*12), 1) // of a higher band
+				require.True(t, sim.Correct(c, director, sim.Object{"card": card}).Says("correction.final"))
+				requirePayments(t, a.bureau, c, "returned 62220001 100", "due 62220001 100")
+				require.Equal(t, []int64{50_00}, a.arrears())
+			})
+		})
+	}
+}
+
 func TestStandard_WaitsForItsApproverAndItsDay(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		a := newAllowances(t, w)

@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/flow"
 )
 
 // An amendment (变更) is a new decision that changes a running case, such as moving an election day. This file works
@@ -42,6 +43,9 @@ func (s *Service) loadAmendmentState(ctx context.Context, loaded Loaded) (Loaded
 		loaded.amendState.figures, loaded.amendState.street = filing.Figures, units[units[facts.Community].Parent]
 	}
 
+	if loaded.amendState.streets, err = s.findPresentStreets(ctx, loaded); err != nil {
+		return loaded, err
+	}
 	if filer := units[loaded.Case.Unit]; filer.Level == procedure.Community {
 		loaded.amendState.filersStreet = filer.Parent
 	}
@@ -64,6 +68,72 @@ func (s *Service) loadAmendmentState(ctx context.Context, loaded Loaded) (Loaded
 		return loaded, err
 	}
 	return loaded, s.addClerkedStandIns(ctx, loaded)
+}
+
+// findPresentStreets returns the codes of the streets to which the communities of a definition's case belong today, if
+// they decide some amendment.
+func (s *Service) findPresentStreets(ctx context.Context, loaded Loaded) (streets []string, _ error) {
+	isAtStreets := func(seat procedure.Seat) bool { return seat.Where == procedure.AtStreets }
+	if loaded.proc.Definition == "" || !slices.ContainsFunc(loaded.proc.Amendments(), func(s procedure.Stage) bool {
+		return isAtStreets(s.Seat) || slices.ContainsFunc(s.Amends.Also, isAtStreets)
+	}) {
+		return nil, nil
+	}
+
+	events, err := s.Reader.Events(ctx, loaded.Case.Number, 0, 0)
+	if err != nil {
+		return nil, err
+	}
+	filing, err := s.filingWithCurrentFacts(ctx, events)
+	if err != nil {
+		return nil, err
+	}
+	var facts flow.Facts
+	_ = json.Unmarshal(filing.Facts, &facts) // the intake has written them
+
+	units := loaded.who.Units()
+	for _, community := range facts.Communities {
+		for code := range strings.SplitSeq(units[community].Path, "/") {
+			if units[code].Level == procedure.Street {
+				streets = record.AppendOnce(streets, code)
+			}
+		}
+	}
+	return streets, nil
+}
+
+// blockOvertakenAnswers blocks the answers of an open amendment whose condition a stage's later answer has made false.
+// The workflow tests the conditions only when it opens the task, and the case goes on meanwhile.
+func (s *Service) blockOvertakenAnswers(
+	ctx context.Context, p procedure.Procedure, tasks []record.Task, t record.Task,
+	blockers map[procedure.Answer]Blocker,
+) error {
+	if stage, _ := p.Stage(t.Stage); stage.Amends == nil || p.Definition == "" {
+		return nil
+	}
+	d, err := s.loadDefinition(ctx, record.Case{Kind: p.Kind, Version: p.Version})
+	if err != nil {
+		return err
+	}
+
+	decided := map[string]record.Task{} // the latest task of each stage
+	for _, o := range tasks {
+		if isDecidingTask(o) && (o.Answer != "" || o.Unfinished()) {
+			decided[o.Stage] = o
+		}
+	}
+
+	for _, answer := range d.Stage(t.Stage).Answers {
+		for _, test := range answer.When {
+			last := decided[test.Of]
+			known := flow.Values{{Name: test.Of, Is: string(last.Answer)}}
+			if last.Answer != "" && len(test.Or) == 0 && !known.Hold([]flow.Test{test}) {
+				blockers[answer.Answer] = Blocker{Why: procedure.Conflictf("amend.overtaken",
+					"「%s」已办理，不能再选择「%s」。请「取消办理」后重新登记。", last.Title, answer.Label)}
+			}
+		}
+	}
+	return nil
 }
 
 // findRuledOutAmendments returns, by stage, the intake's refusals of the answer that makes an amendment.
@@ -89,6 +159,8 @@ type amendmentState struct {
 	units   []string // codes of the units that took part in the case, and of their ancestors
 	// street is the one to which the case's community belongs today; zero if the case is not about one community.
 	street record.Unit
+	// streets are the result of findPresentStreets.
+	streets []string
 	// filersStreet is the code of the present street of the community that has filed the case, or "".
 	filersStreet string
 	// ruledOut says, by stage, why an amendment cannot be made in this case at all.
@@ -101,6 +173,9 @@ type amendmentState struct {
 // that is the present street of the case's community, if there is one. Otherwise they are the units that took part in
 // the case, and their ancestors.
 func (w amendmentState) decidingUnits(seat procedure.Seat) []string {
+	if seat.Where == procedure.AtStreets && len(w.streets) > 0 {
+		return w.streets
+	}
 	if seat.Where == procedure.AtStreets && w.street.Code != "" {
 		return []string{w.street.Code}
 	}

@@ -203,6 +203,9 @@ func (s *Service) loadBlockers(
 		if err := s.blockDisconnected(ctx, p, t, all[t.ID]); err != nil {
 			return nil, err
 		}
+		if err := s.blockOvertakenAnswers(ctx, p, tasks, t, all[t.ID]); err != nil {
+			return nil, err
+		}
 
 		if ofModule != nil {
 			found, err := ofModule(ctx, p, t)

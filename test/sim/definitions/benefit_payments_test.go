@@ -288,3 +288,32 @@ func TestMonthsThatAreEnteredLateHaveTheAccountOfTheirDay(t *testing.T) {
 		requirePayments(t, payer, c, "paid 62220001 1600", "paid 62220001 1600")
 	})
 }
+
+func TestADeathReportThatIsOpenAtTheApprovalNeedsItsDay(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		c, director := displaySubsistence(w, publishBound(w, "subsistence"), 1)
+		beginChange(c, director, "died").Must()
+		passDisplay(w)
+		sim.AgreeAt(c, "confirm")
+
+		lapsed := sim.SendAnswer(c, "died", "lapsed", sim.Reply{By: director, Opinion: "已去世"})
+		require.True(t, lapsed.Says("amend.overtaken"), lapsed)
+		sim.SendAnswer(c, "died", procedure.Abandon, sim.Reply{By: director}).Must()
+		beginChange(c, director, "died").Must()
+		reportDeath(c, director, w.Today()).Must()
+		require.Equal(t, procedure.Completed, c.Case.State)
+	})
+}
+
+func TestOnlyThePresentStreetIsOfferedAChangeOfAccount(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		c, _, former := grantSubsistenceToAccount(w)
+		street := w.Streets[1].Code
+		present := sim.AppointOnly(w, street, procedure.StreetOffice)
+		w.Admin.Post("/units/"+c.Case.Unit+"/reorganisation", sim.Object{"action": "move", "to": street}).Must()
+
+		require.NotContains(t, offeredChanges(former, c), "变更账号")
+		require.Contains(t, offeredChanges(present, c), "变更账号")
+		beginChange(c, present, "moved").Must()
+	})
+}

@@ -63,8 +63,8 @@ export interface Column {
 export const columns = {
   title: { label: "办件", sortKey: (row) => row.title },
   step: { label: "环节", width: 112, sortKey: (row) => row.step ?? "" },
-  person: { label: "当前办理人", width: 248, sortKey: (row) => row.awaited?.who ?? row.responsible ?? "" },
-  days: { label: "超期（工作日）", width: 128, sortKey: (row) => (row.late ? row.late_days : -1) },
+  person: { label: "当前办理人", width: 236, sortKey: (row) => row.awaited?.who ?? row.responsible ?? "" },
+  days: { label: "超期（工作日）", width: 134, sortKey: (row) => (row.late ? row.late_days : -1) },
   reason: { label: "原因", width: 106, sortKey: (row) => row.reason_title },
   reminders: { label: "提醒", width: 128, sortKey: (row) => row.awaited?.reminders.count ?? -1 },
   last: { label: "最近处置", width: 130, sortKey: (row) => (row.last ? Date.parse(row.last.at) : 0) },

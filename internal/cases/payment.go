@@ -107,12 +107,46 @@ func (s *Service) describePayment(
 		return nil, err
 	}
 
+	ofRefusal, err := s.doubtRefusedRecipient(ctx, loaded, open, form)
+	if err != nil {
+		return nil, err
+	}
+
 	found := payment.DescribeApprovals()
-	for _, doubt := range slices.Concat(payment.Doubts(), ofInvoices) {
+	for _, doubt := range slices.Concat(payment.Doubts(), ofRefusal, ofInvoices) {
 		found.Warn(doubt.Code, "", "%s。请核实后付款；如仍按原内容付款，本提示将留档，并告知批准人或上级",
 			doubt.Message)
 	}
 
+	return found, nil
+}
+
+// doubtRefusedRecipient returns a doubt if an open task pays a recipient whom the bank has refused. form is nil if the
+// payer enters nothing. The doubt lacks the bank's reason, which may quote the account.
+func (s *Service) doubtRefusedRecipient(
+	ctx context.Context, loaded Loaded, t record.Task, form json.RawMessage,
+) (found procedure.Findings, err error) {
+	if len(loaded.payingTasks()) < 2 {
+		return nil, nil
+	}
+
+	reader := payoutReader{Loaded: loaded}
+	if reader.events, err = s.loadMoneyEvents(ctx, loaded.Case); err != nil {
+		return nil, err
+	}
+	all, err := s.readTransfers(ctx, reader)
+	due, isDue := slicex.Find(all, func(tr taskTransfer) bool {
+		return tr.task.Unfinished() && tr.task.Stage == t.Stage && tr.task.Set == t.Set && tr.task.Round == t.Round
+	})
+	if !isDue {
+		return nil, err
+	}
+
+	due.entered = form
+	if returned, isRefused := reader.findRefusal(due, all); isRefused {
+		found.Doubt(money.CodeRefusedPayee, "", "此前的付款于%s被银行退回，%s",
+			procedure.WithoutWeekdays(returned.returnedOn.Long()), recipientUnchanged)
+	}
 	return found, nil
 }
 
@@ -141,7 +175,12 @@ func (s *Service) addPaymentDoubts(ctx context.Context, loaded Loaded, t record.
 		return err
 	}
 
-	a.Input.warnings = slices.Concat(a.Input.warnings, payment.Doubts(), ofInvoices)
+	ofRefusal, err := s.doubtRefusedRecipient(ctx, loaded, t, form)
+	if err != nil {
+		return err
+	}
+
+	a.Input.warnings = slices.Concat(a.Input.warnings, payment.Doubts(), ofRefusal, ofInvoices)
 	if loaded.happened != nil && loaded.proc.Definition != "" { // a built-in procedure pays today's values
 		events, err := s.loadMoneyEvents(ctx, loaded.Case)
 		if err != nil {

@@ -59,8 +59,12 @@ type payoutReader struct {
 // taskTransfer is a transfer with today's form, as its task reads it.
 type taskTransfer struct {
 	transfer
-	today payoutForm
+	today   payoutForm
+	entered json.RawMessage // the form with which the payer is about to record it, or nil
 }
+
+// recipientUnchanged is said of a due transfer for which findRefusal finds a returned one.
+const recipientUnchanged = "退票后收款人、开户银行和账号均未变更"
 
 // readPayouts returns the rows that the reader's filter chooses, oldest first.
 func (s *Service) readPayouts(ctx context.Context, r payoutReader) (all []payout, _ error) {
@@ -100,8 +104,9 @@ func (s *Service) readTransfers(ctx context.Context, r payoutReader) (all []task
 					return nil, err
 				}
 			}
-			all = append(all, taskTransfer{tr, today})
-			all = append(all, r.listLaterPeriods(taskTransfer{tr, today}, calendar.DateOf(s.Clock.Now()))...)
+			own := taskTransfer{transfer: tr, today: today}
+			all = append(all, own)
+			all = append(all, r.listLaterPeriods(own, calendar.DateOf(s.Clock.Now()))...)
 		}
 	}
 	return all, nil
@@ -178,7 +183,7 @@ func (r payoutReader) addObstacles(p *payout, due taskTransfer, all []taskTransf
 	}
 
 	if returned, isRefused := r.findRefusal(due, all); isRefused {
-		notes := append(r.describeReturn(returned, p.Row), "退票后收款人、开户银行和账号均未变更")
+		notes := append(r.describeReturn(returned, p.Row), recipientUnchanged)
 		p.unchanged = strings.Join(notes, "；")
 		p.Notes = append(p.Notes, notes...)
 	}
@@ -210,7 +215,11 @@ func (r payoutReader) findRefusal(due taskTransfer, all []taskTransfer) (returne
 func (r payoutReader) readRecipient(tr taskTransfer) payments.Row {
 	tr.today.Hidden, tr.today.reading = nil, reading{note: func() {}}
 	stage, _ := r.proc.Stage(tr.task.Stage)
-	return r.formAt(tr.transfer, tr.inForce, tr.today).describeRecipient(r.recipientFields(stage), r.Case)
+	form := r.formAt(tr.transfer, tr.inForce, tr.today)
+	if tr.entered != nil {
+		form = tr.today.withValuesOf(r.proc, tr.task, tr.entered)
+	}
+	return form.describeRecipient(r.recipientFields(stage), r.Case)
 }
 
 // hasStoppedPaying reports whether the end of the case puts in doubt a payment whose return was confirmed at a time. It

@@ -112,7 +112,10 @@ func (s *Service) explainUnpayable(ctx context.Context, loaded Loaded, p payout)
 	}
 	payment.Hidden = loaded.withFieldsOfTables(p.hidden)
 
-	singly, err := s.explainSingly(ctx, loaded, t)
+	var singly string
+	if p.unchanged == "" || loaded.Case.Correction != nil { // the task's warning of a refusal says less than the row
+		singly, err = s.explainSingly(ctx, loaded, t)
+	}
 	whyNot := findPayoutObstacle(loaded.Case, t, payment, singly)
 	switch {
 	case whyNot != "":

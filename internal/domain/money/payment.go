@@ -22,12 +22,13 @@ const (
 	CodeOwnApproval   = "payment.own_approval"
 	CodeHigherTier    = "payment.higher_tier"
 	CodeNewPayee      = "payment.new_payee"
+	CodeRefusedPayee  = "payment.refused_payee"
 )
 
 // IsDoubt reports whether a code is that of a doubt about a payment.
 func IsDoubt(code string) bool {
 	return slices.Contains([]string{
-		CodeUnapproved, CodeAboveApproval, CodeOwnApproval, CodeHigherTier, CodeNewPayee,
+		CodeUnapproved, CodeAboveApproval, CodeOwnApproval, CodeHigherTier, CodeNewPayee, CodeRefusedPayee,
 	}, code)
 }
 

@@ -134,11 +134,16 @@ func (p Payment) OfRound(round int) Payment {
 	}
 
 	p.today, p.Trail = p.Trail, readFocused(p.proc, found.events, p.focus, p.onlyShown)
-	was := p.form.fen(period.amount)
-	p.form[period.amount] = valuesOf(found.Form)[period.amount]
+	was, own := p.form.fen(period.amount), valuesOf(found.Form)
+	for _, field := range append([]string{period.amount}, p.proc.Amounts...) {
+		p.form[field] = own[field]
+	}
 	for _, a := range p.Approvals { // whoever has confirmed a correction or a standard has approved the difference
 		if a.Amounts[period.amount] == was && !found.isUnconfirmed {
 			a.Amounts[period.amount] = found.Sum.Fen
+			for field := range a.Amounts {
+				a.Amounts[field] = own.fen(field)
+			}
 		}
 	}
 	p.paying = p.instalmentsAt(p.stage, "")

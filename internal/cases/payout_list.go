@@ -98,3 +98,22 @@ func (r *formReader) readPaidEvents(ctx context.Context, list []Loaded) (map[str
 	numbers := slicex.Map(paying, func(l Loaded) string { return l.Case.Number })
 	return r.service.Lists.EventsOfCases(ctx, numbers, types)
 }
+
+// DescribeArrears returns a text for each of some arrears of a procedure's cases. It checks no scope.
+func (s *Service) DescribeArrears(ctx context.Context, kind procedure.Kind, all []record.OpenArrear) ([]string, error) {
+	p, _ := s.Procedure(kind)
+	var texts []string
+	for part := range slices.Chunk(all, formBatchSize) {
+		numbers := slicex.Map(part, func(a record.OpenArrear) string { return a.Case })
+		slices.Sort(numbers)
+		events, err := s.Lists.EventsOfCases(ctx, slices.Compact(numbers), money.EventTypes())
+		if err != nil {
+			return nil, err
+		}
+
+		for _, a := range part {
+			texts = append(texts, money.Read(p, events[a.Case]).DescribeArrear(a.Arrear))
+		}
+	}
+	return texts, nil
+}

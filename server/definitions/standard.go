@@ -133,9 +133,14 @@ func (s *Service) getStandard(ctx context.Context, in *rest.KindPath) (*rest.Rep
 		}
 	}
 
-	for _, a := range acting.listOwnArrears(who, m) {
+	arrears := acting.listOwnArrears(who, m)
+	texts, err := s.Cases.DescribeArrears(ctx, m.Kind, arrears)
+	if err != nil {
+		return nil, err
+	}
+	for i, a := range arrears {
 		by, _ := who.ActorFor(acting[a.Payer], m.Kind)
-		row, err := s.describeVisibleCase(ctx, who.ScopeAs(by), a.Case, a.Title+"："+a.Describe())
+		row, err := s.describeVisibleCase(ctx, who.ScopeAs(by), a.Case, a.Title+"："+texts[i])
 		if err != nil {
 			return nil, err
 		}
@@ -263,9 +268,13 @@ func (s *Service) settleArrears(
 	if note == "" {
 		return nil, procedure.Invalidf("settlement.note", "请写明付款日期和凭证号；无需付款的，请写明原因。")
 	}
+	texts, err := s.Cases.DescribeArrears(ctx, m.Kind, settled)
+	if err != nil {
+		return nil, err
+	}
 	entry := s.standardAuditEntry(m, "登记差额已经结清", record.AuditChange{Name: "办理情况", After: note})
-	for _, a := range settled {
-		entry.Changes = append(entry.Changes, record.AuditChange{Name: a.Case, After: a.Describe()})
+	for i, a := range settled {
+		entry.Changes = append(entry.Changes, record.AuditChange{Name: a.Case, After: texts[i]})
 	}
 
 	m.Arrears = slices.DeleteFunc(m.Arrears, isNamed)

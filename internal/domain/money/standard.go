@@ -5,10 +5,12 @@ import (
 	"encoding/json"
 	"maps"
 	"slices"
+	"strings"
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/slicex"
+	"gongzhi/rules"
 )
 
 // Paid is an answer that records a payment.
@@ -39,7 +41,7 @@ func ListPaid(p procedure.Procedure, events []procedure.Event, since calendar.Da
 
 		answer := Approval{Event: e, Answered: payloadOf[procedure.Answered](e)}
 		stage, _ := p.Stage(answer.Stage)
-		paid := Paid{Event: e, Day: calendar.DateOf(answer.moment().At), decided: i + 1}
+		paid := Paid{Event: e, Day: findDayOf(answer, events[i:]), decided: i + 1}
 		if option, _ := stage.Option(answer.Answer); !option.IsPayment() || paid.Day.Before(since) {
 			continue
 		}
@@ -57,6 +59,41 @@ func ListPaid(p procedure.Procedure, events []procedure.Event, since calendar.Da
 		}
 	}
 	return all
+}
+
+// findDayOf returns the day of an answer, as the last correction among some later events has it.
+func findDayOf(answer Approval, later []procedure.Event) calendar.Date {
+	for _, e := range slices.Backward(later) {
+		if corrected, _ := e.AsCorrectedOpinion(); corrected.Answer == answer.Seq && corrected.Day != nil {
+			return corrected.Day.Is
+		}
+	}
+	return calendar.DateOf(answer.moment().At)
+}
+
+// DescribeArrear describes an arrear with the period of its payment, and with the day and the state that this has now.
+func (t *Trail) DescribeArrear(a procedure.Arrear) string {
+	answer, _ := slicex.Find(t.events, func(e procedure.Event) bool { return e.Seq == a.Payment })
+	task := payloadOf[procedure.Tasked](answer).Task
+	paid, isRecorded := t.transfers[task]
+	if !isRecorded {
+		return a.Describe()
+	}
+
+	a.Day = paid.day
+	text := a.Describe()
+	if paid.returnedAt != 0 {
+		difference := "除原金额外另应补发 " + rules.Yuan(a.Is-a.Was)
+		if a.Is < a.Was {
+			difference = "原金额多计 " + rules.Yuan(a.Was-a.Is)
+		}
+		text = procedure.WithoutWeekdays(a.Day.Long()) + "的付款已退票，" + difference + " 元"
+	}
+
+	opening, _ := slicex.Find(t.events, func(e procedure.Event) bool {
+		return e.Type == procedure.TaskOpened && payloadOf[procedure.Tasked](e).Task == task
+	})
+	return strings.TrimPrefix(payloadOf[procedure.Opened](opening).Subject+"，"+text, "，")
 }
 
 // Arrear returns the difference that a change makes to the payment. Another system has no desk, so the post approver

@@ -76,6 +76,16 @@ it("marks the answers and notices that a correction has replaced", () => {
   });
 });
 
+it("says whether an answer's day or its opinion has been corrected", () => {
+  const events = [
+    answer(1, { stage: "pay" }),
+    answer(2, { stage: "check" }),
+    event(3, "opinion.corrected", { data: { answer: 1, day: { same_text: true } } }),
+    event(4, "opinion.corrected", { data: { answer: 2, day: {} } }),
+  ];
+  expect(Object.fromEntries(findReplaced(events))).toEqual({ 1: "日期已更正", 2: "意见已更正" });
+});
+
 it("finds the stage of an event by its payload, its task, or the stage before a notice", () => {
   const events = [
     answer(1, { stage: "start" }),

@@ -40,6 +40,8 @@ interface Payload {
   missing?: string[];
   outcome?: { result: string };
   happened?: { day: string };
+  day?: { same_text?: boolean };
+  wrong_files?: string[];
 }
 
 export const payloadOf = (e: EventView) => (e.data ?? {}) as Payload;
@@ -108,7 +110,8 @@ export function findReplaced(events: EventView[]): Map<number, string> {
     } else if (e.type === "ballot.counted") {
       mark("以重新计票结果为准", e.type, (of, seq) => of.ballot === p.ballot && !replaced.has(seq));
     } else if (e.type === "opinion.corrected") {
-      mark("意见已更正", "task.answered", (_, seq) => seq === p.answer);
+      const isOnlyRedated = p.day?.same_text && !p.wrong_files?.length;
+      mark(isOnlyRedated ? "日期已更正" : "意见已更正", "task.answered", (_, seq) => seq === p.answer);
     } else if (e.type === "task.reopened" || (e.type === "task.closed" && p.cause === "taken_back")) {
       mark("已撤回", "task.answered", (of) => of.task === p.task);
     } else if (e.type === "notice.posted" && p.corrects) {

@@ -60,6 +60,7 @@ const (
 	LetterNamesAllApprovers ID = "a letter names all approvers"      // 4fc9676
 	RefusalVoidsGrant       ID = "a refusal voids a letter of grant" // 4fc9676
 	ClockRunsFromTrueDay    ID = "a clock runs from the true day"    // next
+	PeriodIsDueFromItsEnd   ID = "a period is due from its end"      // next
 )
 
 // The gates of admissions.

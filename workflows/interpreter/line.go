@@ -280,15 +280,22 @@ func (c flowCase) awaitPeriodEnd(line flow.Line, known flow.Values) *frame {
 
 	e := line.Every
 	r := f.repetition
+	end := e.LastDay(r.First, r.N).End()
 	if !c.resumeWait() {
 		c.awaitUnlessPast(procedure.Waiting{
 			What:         line.Name,
 			For:          fmt.Sprintf("%s第 %d 期届满", known.Get(flow.Unit).Text, r.N),
 			AwaitedParty: procedure.Time,
 			Outside:      true,
-			Until:        new(e.LastDay(r.First, r.N).End()),
+			Until:        &end,
 			Basis:        e.Basis,
 		})
+	}
+
+	// The last step may have been entered late, with a day before the end of this period.
+	followsLastStep := !end.After(c.Now()) && c.Deadlines().ReachedDay().Before(calendar.DateOf(end))
+	if followsLastStep && c.UsesNewPath(gate.PeriodIsDueFromItsEnd) {
+		c.Deadlines().PassOver(end)
 	}
 
 	round := flow.Value{Name: flow.Round, Is: strconv.Itoa(r.N)}

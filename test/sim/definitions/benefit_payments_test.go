@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/cases"
 	"gongzhi/procedure"
 	"gongzhi/procedure/slicex"
 	"gongzhi/server/definitions"
@@ -315,5 +316,88 @@ func TestOnlyThePresentStreetIsOfferedAChangeOfAccount(t *testing.T) {
 		require.NotContains(t, offeredChanges(former, c), "变更账号")
 		require.Contains(t, offeredChanges(present, c), "变更账号")
 		beginChange(c, present, "moved").Must()
+	})
+}
+
+func TestTheTaskOfAMonthWarnsOfARefusedAccount(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		c, _, payer := grantSubsistenceToAccount(w)
+		w.Advance(w.Now().AddDate(0, 1, 1))
+		payMonth(t, c, payer, 1600_00)
+		returnPayment(payer, sim.PaymentsOf(c, payer)[0]).Must()
+		sim.ConfirmCorrection(c)
+		w.Advance(w.Now().AddDate(0, 1, 1))
+
+		sim.RequireWords(t, sim.PayersFindings(c, "monthly_pay"), "payment.refused_payee", "均未变更")
+		require.NotContains(t, readPayoutList(t, payer, c).leftOut[c.Number], "须单独办理")
+		payMonth(t, c, payer, 1600_00)
+		sim.RequireWords(t, sim.PaymentWarnings(c), "被银行退回", "均未变更")
+	})
+}
+
+func TestTheTaskOfAMonthQuotesOnlyItsOwnFigures(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		c, payer, granted := adjustAfterTwoMonths(w)
+		payMonth(t, c, payer, 1600_00)
+		sim.Correct(c, payer, sim.Object{"standard": 850_00}).Must()
+		sim.ConfirmCorrection(c)
+		sim.RequireWords(t, sim.PayersFindings(c, "monthly_pay"), "850.00 元", "合计 1,700.00 元")
+
+		raiseSubsistence(t, w, w.Actor(payer.Unit, procedure.StreetHead), c.Case.Kind, 900_00, granted.AddMonths(2))
+		sim.RequireWords(t, sim.PayersFindings(c, "monthly_pay"), "900.00 元", "合计 1,800.00 元，每月低保金 1,800.00 元")
+	})
+}
+
+func TestAnArrearNamesItsMonthAndWhatBecameOfThePayment(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		c, _, payer := grantSubsistenceToAccount(w)
+		head, granted := w.Actor(payer.Unit, procedure.StreetHead), w.Today()
+		w.Advance(granted.AddMonths(1).AddDays(2).Start())
+		day := w.Today()
+		w.Advance(day.AddDays(2).Start())
+		payMonth(t, c, payer, 1600_00)
+
+		redated := []cases.RightOpinion{{Task: sim.LastTaskOf(c, "monthly_pay").ID, Day: day.String()}}
+		payer.Post("/cases/"+c.Number+"/corrections", sim.Object{"opinions": redated, "reason": "日期有误"}).Must()
+		w.Observe()
+		if c.Case.Correction != nil {
+			sim.ConfirmCorrection(c)
+		}
+		require.Empty(t, raiseSubsistence(t, w, head, c.Case.Kind, 850_00, day.AddDays(1)))
+
+		raiseSubsistence(t, w, head, c.Case.Kind, 900_00, granted)
+		text := func() string { return readStandard(payer, c.Case.Kind).Arrears[0].Text }
+		sim.RequireWords(t, text(), "第 1 期", procedure.WithoutWeekdays(day.Long())+"发放的应补发 200.00 元")
+
+		returnPayment(payer, sim.PaymentsOf(c, payer)[0]).Must()
+		sim.ConfirmCorrection(c)
+		sim.RequireWords(t, text(), "第 1 期", "已退票", "200.00 元")
+		require.NotContains(t, text(), "发放的")
+	})
+}
+
+func TestALaterMonthIsListedAfterAPunctualOne(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		c, _, payer := grantSubsistenceToAccount(w)
+		granted := w.Today()
+		w.Advance(granted.AddMonths(1).AddDays(2).Start())
+		payMonth(t, c, payer, 1600_00)
+		w.Advance(granted.AddMonths(3).AddDays(3).Start())
+
+		requirePayments(t, payer, c, "paid 62220001 1600", "due 62220001 1600", "due 62220001 1600")
+		require.Equal(t, "3200", readPayoutList(t, payer, c).totals["待发放"])
+	})
+}
+
+func TestALateEntryDoesNotMakeTheNextMonthDueBeforeItsEnd(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		c, _, payer := grantSubsistenceToAccount(w)
+		granted := w.Today()
+		w.Advance(granted.AddMonths(2).AddDays(3).Start())
+		day := granted.AddMonths(1).AddDays(2).String()
+		sim.SendAnswer(c, "monthly_pay", procedure.Paid, sim.Reply{By: payer, Happened: day}).Must()
+
+		second := requirePayments(t, payer, c, "paid 62220001 1600", "due 62220001 1600")[1]
+		require.True(t, second.Day.After(granted.AddMonths(2)), second.Day)
 	})
 }

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // Recorder appends events to a case's event log and applies them to the projections, in one transaction.

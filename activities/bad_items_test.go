@@ -10,8 +10,8 @@ import (
 
 	"gongzhi/internal/notify"
 	"gongzhi/internal/platform/each"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 var errBadItem = errors.New("bad item")

@@ -3,7 +3,7 @@ package activities
 import (
 	"context"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // CaseOpener files a child case on behalf of a person, with the same checks as if that person filed it. It is

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"gongzhi/internal/platform/each"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // Housekeeping holds the dependencies of the scheduled maintenance activities.

@@ -4,8 +4,8 @@ import (
 	"context"
 	"slices"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
 )
 
 // This file has the activities for a district's list of community work (清单), which says what work may be asked of its

@@ -13,8 +13,8 @@ import (
 	"gongzhi/internal/notify"
 	"gongzhi/internal/platform/each"
 	"gongzhi/internal/platform/retry"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
 )
 
 // Outbox is the table of messages and deliveries.

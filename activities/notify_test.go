@@ -12,7 +12,7 @@ import (
 
 	"gongzhi/internal/notify"
 	"gongzhi/internal/platform/retry"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // drawer is a table of deliveries in memory: each is claimed once.

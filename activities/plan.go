@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/domain/awaited"
+	"gongzhi/internal/cases/awaited"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // This file has the activity that a workflow runs to plan a stage of a case: it finds who must act and computes the

@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // Connections reads the systems that a district has registered.

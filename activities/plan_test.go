@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 func TestAFixedDayRecordsHowItsCalendarTreatsFestivals(t *testing.T) {

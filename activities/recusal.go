@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // This file applies recusal (回避): a person who is a party to a case must not act in a stage that judges it.

@@ -13,7 +13,7 @@ import (
 	"github.com/compose-spec/compose-go/v2/types"
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/app/installation/config"
+	"gongzhi/internal/app/installation/config"
 )
 
 // loadWithDotEnv loads docker-compose.yml and overrides in a folder whose .env has the lines of new-secrets and

@@ -17,7 +17,7 @@ import (
 	"github.com/compose-spec/compose-go/v2/types"
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/app/installation/config"
+	"gongzhi/internal/app/installation/config"
 )
 
 // settings are the variables that the programs read. Each may also be given as a file, with _FILE behind its name.

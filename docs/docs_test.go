@@ -191,7 +191,7 @@ var setting = regexp.MustCompile(`GONGZHI_[A-Z_]*[A-Z]`)
 // sets tells whether the programs, or Compose, know the settings of a line. Each may also be given as NAME_FILE.
 func (p project) sets(line string) bool {
 	known := setting.FindAllString(
-		p.files["app/installation/config/config.go"]+p.files["cmd/internal/program/settings.go"]+
+		p.files["internal/app/installation/config/config.go"]+p.files["cmd/internal/program/settings.go"]+
 			p.files["docker-compose.yml"]+p.files["cmd/internal/caseclient/client.go"],
 		-1,
 	)
@@ -383,7 +383,7 @@ func TestEverySettingIsInTheHandbook(t *testing.T) {
 	t.Parallel()
 	p := read(t)
 	settings := regexp.MustCompile(`name: +"(GONGZHI_[A-Z_]+)"`).
-		FindAllStringSubmatch(p.files["app/installation/config/config.go"], -1)
+		FindAllStringSubmatch(p.files["internal/app/installation/config/config.go"], -1)
 	require.NotEmpty(t, settings)
 	for _, s := range settings {
 		require.Contains(t, p.files["docs/handbook/settings.md"], "`"+s[1]+"`")
@@ -393,7 +393,7 @@ func TestEverySettingIsInTheHandbook(t *testing.T) {
 // TestEveryFunctionOfAnIntakeIsDescribed keeps complete the comments to which the guide refers.
 func TestEveryFunctionOfAnIntakeIsDescribed(t *testing.T) {
 	t.Parallel()
-	const file = "procedure/intake.go"
+	const file = "internal/procedure/intake.go"
 	source, err := os.ReadFile("../" + file)
 	require.NoError(t, err)
 	described := 0

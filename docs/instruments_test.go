@@ -49,7 +49,7 @@ func TestEveryCitedInstrumentIsInTheHandbooksTable(t *testing.T) {
 	t.Parallel()
 	table := readInstruments(t)
 	files := read(t).files
-	require.Contains(t, files, "procedure/flow/library/relief.yaml")
+	require.Contains(t, files, "internal/procedure/flow/library/relief.yaml")
 	require.Contains(t, files, "rules/data/purchase.json")
 
 	for file, text := range files {

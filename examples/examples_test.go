@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/examples"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 func TestEachExampleFilesItsKindAndNamesNoVersion(t *testing.T) {

@@ -17,7 +17,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/access/policy"
 	"gongzhi/internal/platform/urlpath"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 	"gongzhi/server/auth"
 	"gongzhi/server/module"
 	"gongzhi/server/rest"

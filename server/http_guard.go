@@ -15,8 +15,8 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/access/policy"
 	"gongzhi/internal/platform/idempotency"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
 

@@ -10,7 +10,7 @@ import (
 
 	"github.com/gin-gonic/gin"
 
-	"gongzhi/internal/domain/damage"
+	"gongzhi/internal/cases/damage"
 	"gongzhi/internal/platform/urlpath"
 	"gongzhi/internal/telemetry"
 	"gongzhi/server/auth"

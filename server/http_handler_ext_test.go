@@ -15,7 +15,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/platform/urlpath"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 	"gongzhi/server"
 	"gongzhi/server/admin"
 	"gongzhi/server/auth"

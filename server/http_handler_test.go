@@ -11,7 +11,7 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/access/policy"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 	"gongzhi/server/module"
 	"gongzhi/server/rest"
 )

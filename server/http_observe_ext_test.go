@@ -16,9 +16,9 @@ import (
 	"go.opentelemetry.io/otel/sdk/trace/tracetest"
 
 	"gongzhi/internal/access/policy"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/telemetry"
-	"gongzhi/procedure"
 	"gongzhi/server"
 	"gongzhi/server/servertest"
 )

@@ -3,7 +3,7 @@ package server
 import (
 	"context"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 	"gongzhi/server/rest"
 )
 

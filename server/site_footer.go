@@ -5,7 +5,7 @@ import (
 	"net/http"
 	"time"
 
-	"gongzhi/internal/domain/siteinfo"
+	"gongzhi/internal/siteinfo"
 	"gongzhi/server/htmlpage"
 	"gongzhi/server/rest"
 )

@@ -701,7 +701,7 @@ func TestEveryCheckFails(t *testing.T) {
 		})
 	}
 
-	for _, c := range allChecks() { // features/polls/ballot, which can seal ballots, tests the others
+	for _, c := range allChecks() { // internal/polls/ballot, which can seal ballots, tests the others
 		require.True(t, tested[c.Code] || slices.Contains(onlySealed, c.Code), "no test makes %s fail", c.Code)
 	}
 }

@@ -3,7 +3,7 @@ package workflows
 import (
 	"maps"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 	"gongzhi/workflows/admissions"
 	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/elections"

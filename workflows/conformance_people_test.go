@@ -6,9 +6,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/catalog"
-	"gongzhi/procedure/flow"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/catalog"
+	"gongzhi/internal/procedure/flow"
 )
 
 // withTemplates are the procedures of the catalogue and the templates of the library, by kind or name.

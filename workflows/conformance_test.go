@@ -11,8 +11,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/catalog"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/catalog"
 	"gongzhi/rules"
 )
 

@@ -14,8 +14,8 @@ import (
 	"go.temporal.io/api/temporalproto"
 	"go.temporal.io/sdk/converter"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/catalog"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/catalog"
 	wt "gongzhi/workflows/workflowtest"
 )
 

@@ -3,8 +3,8 @@ package main
 import (
 	"github.com/spf13/cobra"
 
-	"gongzhi/app/installation/config"
-	"gongzhi/app/maintenance/backup"
+	"gongzhi/internal/app/installation/config"
+	"gongzhi/internal/app/maintenance/backup"
 )
 
 // This file has the commands backup, which writes a running cluster's data into one file, and restore, which loads such

@@ -11,12 +11,12 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"gongzhi/app"
-	"gongzhi/app/installation/config"
-	"gongzhi/app/maintenance/doctor"
-	"gongzhi/app/maintenance/repair"
 	"gongzhi/cmd/internal/program"
 	"gongzhi/cmd/internal/records"
+	"gongzhi/internal/app"
+	"gongzhi/internal/app/installation/config"
+	"gongzhi/internal/app/maintenance/doctor"
+	"gongzhi/internal/app/maintenance/repair"
 	"gongzhi/web"
 )
 

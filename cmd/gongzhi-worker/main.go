@@ -9,9 +9,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"gongzhi/app"
-	"gongzhi/app/installation/config"
 	"gongzhi/cmd/internal/program"
+	"gongzhi/internal/app"
+	"gongzhi/internal/app/installation/config"
 )
 
 func main() {

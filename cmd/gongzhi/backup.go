@@ -9,8 +9,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"gongzhi/app/installation/config"
-	"gongzhi/app/maintenance/backup"
+	"gongzhi/internal/app/installation/config"
+	"gongzhi/internal/app/maintenance/backup"
 	"gongzhi/internal/embedded"
 )
 

@@ -10,9 +10,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"gongzhi/app/demo"
 	"gongzhi/calendar"
 	"gongzhi/internal/apiclient"
+	"gongzhi/internal/app/demo"
 )
 
 // demoCommand returns the command demo, whose subcommands act on a running demonstration through its API.

@@ -9,8 +9,8 @@ import (
 	"path/filepath"
 	"strings"
 
-	"gongzhi/app/installation/config"
-	"gongzhi/app/maintenance/doctor"
+	"gongzhi/internal/app/installation/config"
+	"gongzhi/internal/app/maintenance/doctor"
 	"gongzhi/internal/embedded"
 )
 

@@ -12,8 +12,8 @@ import (
 
 	"go.temporal.io/sdk/worker"
 
-	"gongzhi/app/installation/backupfile"
-	"gongzhi/app/installation/config"
+	"gongzhi/internal/app/installation/backupfile"
+	"gongzhi/internal/app/installation/config"
 	"gongzhi/internal/embedded"
 )
 

@@ -7,11 +7,11 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"gongzhi/app"
-	"gongzhi/app/installation/config"
-	"gongzhi/app/installation/datadir"
-	"gongzhi/app/maintenance/move"
 	"gongzhi/cmd/internal/records"
+	"gongzhi/internal/app"
+	"gongzhi/internal/app/installation/config"
+	"gongzhi/internal/app/installation/datadir"
+	"gongzhi/internal/app/maintenance/move"
 	"gongzhi/internal/embedded"
 )
 

@@ -11,10 +11,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"gongzhi/app"
-	"gongzhi/app/installation/datadir"
-	"gongzhi/app/maintenance/repair"
 	"gongzhi/cmd/internal/records"
+	"gongzhi/internal/app"
+	"gongzhi/internal/app/installation/datadir"
+	"gongzhi/internal/app/maintenance/repair"
 )
 
 // This file has the command recover for a single machine. It starts the embedded Temporal server, and rebuilds the

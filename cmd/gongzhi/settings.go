@@ -5,9 +5,9 @@ import (
 	"os"
 	"path/filepath"
 
-	"gongzhi/app/installation/config"
-	"gongzhi/app/installation/datadir"
-	"gongzhi/app/maintenance/doctor"
+	"gongzhi/internal/app/installation/config"
+	"gongzhi/internal/app/installation/datadir"
+	"gongzhi/internal/app/maintenance/doctor"
 	"gongzhi/internal/embedded"
 )
 

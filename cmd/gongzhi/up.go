@@ -16,14 +16,14 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"gongzhi/app"
-	"gongzhi/app/demo"
-	"gongzhi/app/installation/binding"
-	"gongzhi/app/installation/config"
-	"gongzhi/app/installation/datadir"
-	"gongzhi/app/maintenance/backup"
+	"gongzhi/internal/app"
+	"gongzhi/internal/app/demo"
+	"gongzhi/internal/app/installation/binding"
+	"gongzhi/internal/app/installation/config"
+	"gongzhi/internal/app/installation/datadir"
+	"gongzhi/internal/app/maintenance/backup"
 	"gongzhi/internal/embedded"
-	"gongzhi/store"
+	"gongzhi/internal/store"
 	"gongzhi/web"
 )
 

@@ -8,12 +8,12 @@ import (
 	"net"
 	"time"
 
-	"gongzhi/app"
-	"gongzhi/app/demo"
 	"gongzhi/calendar"
+	"gongzhi/internal/app"
+	"gongzhi/internal/app/demo"
+	"gongzhi/internal/store"
+	"gongzhi/internal/store/stores"
 	"gongzhi/server/auth"
-	"gongzhi/store"
-	"gongzhi/store/stores"
 )
 
 // parseStart parses the flag --now: an RFC 3339 time, or a date, which means 9:00 on that day.

@@ -7,8 +7,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/app/installation/datadir"
-	"gongzhi/app/installation/filestore"
+	"gongzhi/internal/app/installation/datadir"
+	"gongzhi/internal/app/installation/filestore"
 	"gongzhi/internal/embedded"
 	"gongzhi/internal/platform/outbound"
 )

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"os"
 
-	"gongzhi/app"
+	"gongzhi/internal/app"
 )
 
 func main() {

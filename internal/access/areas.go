@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // An area is the part of the unit tree that an administrator, operator or auditor covers, written as a path prefix

@@ -3,8 +3,8 @@ package access
 import (
 	"slices"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // RolesWithAssistants returns the roles for which an assistant of the same unit may draft applications and answers

@@ -4,9 +4,9 @@ import (
 	"slices"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // A clerk (经办人) is named for one case, and keeps that role only while working in the case's unit. This file answers

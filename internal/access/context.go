@@ -3,8 +3,8 @@ package access
 import (
 	"context"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 var errSignedOut = procedure.Errorf(procedure.Unauthenticated, "auth.signed_out",

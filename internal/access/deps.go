@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"gongzhi/internal/clock"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // Directory resolves accounts and units. It caches them for CacheAge.

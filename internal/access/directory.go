@@ -8,8 +8,8 @@ import (
 	"sync"
 	"time"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // Principal returns a user as of today, active in the first post that match accepts; a service account ignores match.

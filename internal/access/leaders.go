@@ -3,8 +3,8 @@ package access
 import (
 	"slices"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // IsLeader reports whether a post leads or oversees units. It then has the leader's page (总览).

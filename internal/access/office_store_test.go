@@ -5,9 +5,9 @@ import (
 	"slices"
 	"time"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // officeStore implements access.Reader and access.Controls on an office.

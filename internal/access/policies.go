@@ -2,7 +2,7 @@ package access
 
 import (
 	"gongzhi/internal/access/policy"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // Admit returns an error unless the route's policy allows the principal. who is nil without a session.

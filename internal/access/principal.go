@@ -3,9 +3,9 @@ package access
 import (
 	"slices"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // Principal is the authenticated caller of a request. It has the user's posts (roles in organisational units) and the

@@ -3,8 +3,8 @@ package access
 import (
 	"slices"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // SeesIndicators reports whether a post has the indicators page: those that oversee communities or lead one.

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"gongzhi/internal/access/policy"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // ForRoute handles users who hold several posts (roles in units). It returns the principal with only the posts that

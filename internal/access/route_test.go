@@ -8,9 +8,9 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/access/policy"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 func TestWhomARouteAdmits(t *testing.T) {

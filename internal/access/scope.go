@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // This file computes which cases a user may see (a record.Scope) from the user's posts, which are roles in units.

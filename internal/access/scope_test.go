@@ -8,8 +8,8 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // These tests follow promise 10: nobody sees another community's cases.

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // This file chooses the capacity in which a user acts on a contract or a vote. A Seat is one such capacity: either

@@ -5,9 +5,9 @@ import (
 	"strings"
 
 	"gongzhi/internal/access/policy"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // ServicePrincipal returns the principal of a service account, which another system uses to call the API. It returns

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"time"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // This file checks whether a user still holds the post (a role in a unit) that gave them a right, because the right

@@ -15,8 +15,8 @@ import (
 	"golang.org/x/time/rate"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // A token is TokenPrefix, 32 random bytes and a CRC-32 of both, in hexadecimal. The checksum tells a token that was cut

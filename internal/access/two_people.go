@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // Some steps, such as confirming a count, need two different people. Two accounts do not prove that, because whoever

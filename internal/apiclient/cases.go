@@ -7,8 +7,8 @@ import (
 	"net/url"
 	"time"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // Result is the response to a filing or an action.

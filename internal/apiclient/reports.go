@@ -4,8 +4,8 @@ import (
 	"context"
 	"encoding/json"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
 )
 
 // This file calls the public routes with which a resident reports a problem without an account. The resident gets a

@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"gongzhi/internal/notify/channel"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // Reader is the part of the store that this package reads.

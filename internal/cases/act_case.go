@@ -4,8 +4,8 @@ import (
 	"context"
 	"slices"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // This file validates an action on a whole case, such as withdrawing it, and builds the command for its workflow. A

@@ -8,8 +8,8 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/platform/idempotency"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // ReadCopy marks a copy as read (已阅). A copy is a case that was sent to somebody for information only, like the CC

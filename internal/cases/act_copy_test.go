@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"gongzhi/internal/platform/idempotency"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // copyStore has one copy of the workplace's case.

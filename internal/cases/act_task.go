@@ -6,8 +6,8 @@ import (
 	"encoding/json"
 	"slices"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // PrepareOnTask validates an action on a task and returns its command. Nothing is stored. Once the task is found, a

@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // This file works out the actions that the page of a case offers to a user, such as answering a task or withdrawing

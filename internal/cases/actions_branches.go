@@ -5,9 +5,9 @@ import (
 	"slices"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/graph"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/graph"
 )
 
 // Each answer to a task comes with a hint that says what happens next. To make the hints exact, this file removes

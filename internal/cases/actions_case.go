@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 func mayBeRepublished(n record.Notice) bool { return n.Until != "" && !n.State.IsOver() }

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // describeNextStep returns the sentence that says who acts after an answer, and within what period.

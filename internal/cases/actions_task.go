@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // This file builds the actions on a task other than answering it, such as transferring it or sending a reminder. Some

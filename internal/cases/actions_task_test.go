@@ -7,8 +7,8 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 	"gongzhi/rules"
 )
 

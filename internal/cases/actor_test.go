@@ -6,8 +6,8 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"gongzhi/internal/access"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
 )
 
 func TestAPersonStartsAProcedureOnceInEachUnit(t *testing.T) {

@@ -1,8 +1,8 @@
 package cases
 
 import (
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // MaxExported is how many rows the export of a list may have. They are all held in memory.

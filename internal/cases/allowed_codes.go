@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"gongzhi/internal/access"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
 )
 
 // A program names an answer, a stage or a procedure by its code, where the console offers a list. So the refusal of a

@@ -6,8 +6,8 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/platform/idempotency"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // An amendment (变更) is a new decision that changes a running case, such as moving an election day. This file lets

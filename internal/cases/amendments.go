@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
 )
 
 // An amendment (变更) is a new decision that changes a running case, such as moving an election day. This file works

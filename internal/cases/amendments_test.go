@@ -5,8 +5,8 @@ import (
 	"testing"
 	"time"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 func TestWhoDecidesAnAmendment(t *testing.T) {

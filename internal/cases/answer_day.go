@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // A user who answers a task may state that the step really took place on an earlier day. The answer is then checked,

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // An answer is backfilled (事后补录) if it is entered after its deadline, and names a day within it. Its holder is not

@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // An office does not always act in the order of the tasks. It may pay after the meeting, and before a clerk has

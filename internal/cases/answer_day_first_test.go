@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // paymentAfterPublication makes the open task a payment that has opened today, on the 15th, when a clerk published a

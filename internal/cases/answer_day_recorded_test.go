@@ -7,8 +7,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // paymentArrivesOverdue returns a workplace whose task is a payment that was reached on 8 October and due on the 12th.

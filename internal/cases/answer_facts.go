@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // An answer to a task may change form values that were entered and validated at an earlier stage. The new values must

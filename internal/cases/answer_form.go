@@ -10,9 +10,9 @@ import (
 	"time"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // CheckTaskForm validates the form being entered for a task: a supplement (补正), or a child case's

@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // This file serves residents who have applied for something. They need no account, and follow their case with a

@@ -4,7 +4,7 @@ import (
 	"context"
 	"encoding/json"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // Every new application is completed in the same way before it is checked, whether it is filed, previewed or prepared,

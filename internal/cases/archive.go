@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"gongzhi/internal/platform/urlpath"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // ArchivePart is a section of a case's archive (档案): the documents of one phase of the case.

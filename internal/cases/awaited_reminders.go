@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"gongzhi/internal/notify"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // Reminders sums up the messages about an open task to the people who have it now.

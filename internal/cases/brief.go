@@ -5,9 +5,9 @@ import (
 	"encoding/json"
 	"slices"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // A brief is the summary that the holder of a task reads before deciding: the result so far, warnings and the

@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // warnOfNewStandard returns a warning for the holder of a task who would judge the case by an outdated standard, that

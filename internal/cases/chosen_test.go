@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 func TestHowManyPeopleAnAnswerMayName(t *testing.T) {

@@ -7,10 +7,10 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
-	"gongzhi/internal/domain/damage"
+	"gongzhi/internal/cases/damage"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // A clerk (经办人) is a colleague who is named to do the clerical work of one case: see procedure.Clerking. This file

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // A clerk (see clerks.go) answers those of the organiser's tasks that decide nothing: see procedure.Clerking.Answers.

@@ -6,9 +6,9 @@ import (
 	"encoding/json"
 	"slices"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // In a procedure with procedure.Clerking.HoldTasks, the street names the clerks from the community that the case is

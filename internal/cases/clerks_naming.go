@@ -6,9 +6,9 @@ import (
 	"strings"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // This file shows and changes the list of a case's clerks (see clerks.go).

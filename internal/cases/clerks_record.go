@@ -5,8 +5,8 @@ import (
 	"context"
 	"slices"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // The record says whose decision a community's clerk has entered. The stored event names only the body, in the actor's

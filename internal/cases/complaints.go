@@ -5,7 +5,7 @@ import (
 	"math"
 
 	"gongzhi/internal/access"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // A community may report that a department demands more than was admitted (反映加码). It must go on working with that

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // After a resident's report has been dealt with, staff call the resident back. This file blocks the answers of that

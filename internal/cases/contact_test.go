@@ -3,8 +3,8 @@ package cases
 import (
 	"testing"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
 )
 
 func TestACallBackNeedsAPhoneNumberAndANumberNeedsACallBack(t *testing.T) {

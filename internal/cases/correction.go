@@ -8,9 +8,9 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/platform/idempotency"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // A correction (更正) fixes a value that was entered by mistake, such as 312 for 321, and may need other people's

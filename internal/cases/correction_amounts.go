@@ -4,8 +4,8 @@ import (
 	"context"
 	"slices"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
 )
 
 // Whoever would have approved an amount confirms its correction. A running case goes back for the steps that the right

@@ -4,9 +4,9 @@ import (
 	"context"
 	"slices"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // A correction fixes a wrong value (a slip) in a case, and people may have approved the case with that value. This

@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // This file works out the consequences of correcting a slip, a value that was entered by mistake. It replays the case

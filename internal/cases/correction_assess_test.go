@@ -9,8 +9,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
 )
 
 func TestACorrectionNamesTheStepsThatItDropsAndAdds(t *testing.T) {

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"time"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // chooseConfirmers decides who must confirm the correction of a wrong value, and who is affected but only gets a copy

@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // A user who answers a task may state that the step really took place on an earlier day (see answer_day.go). This

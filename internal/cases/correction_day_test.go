@@ -8,8 +8,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 func TestOnlyAnotherDayCorrectsTheDayOfAnAnswer(t *testing.T) {

@@ -8,8 +8,8 @@ import (
 	"strconv"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // This file finds who has entered a value of a case's form, and so may correct it. It reads the case's history as a

@@ -3,7 +3,7 @@ package cases
 import (
 	"context"
 
-	"gongzhi/internal/domain/awaited"
+	"gongzhi/internal/cases/awaited"
 	"gongzhi/internal/record"
 )
 

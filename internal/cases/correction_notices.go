@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/blocks"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/blocks"
+	"gongzhi/internal/slicex"
 )
 
 // A wrong value may already have appeared in a public notice. This file writes each notice again in two variants,

@@ -7,8 +7,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/blocks"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/blocks"
 )
 
 func TestANoticeIsDeclaredVoidOnceIfTheCaseGoesBack(t *testing.T) {

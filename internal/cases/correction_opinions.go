@@ -8,9 +8,9 @@ import (
 	"strings"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // When users answer a task, they may write a comment (the opinion), attach files, and state an earlier day on which

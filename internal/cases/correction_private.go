@@ -3,7 +3,7 @@ package cases
 import (
 	"context"
 
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // A resident cannot correct an application, so a post does it in the resident's place (see ownersOf). This file lets

@@ -4,8 +4,8 @@ import (
 	"context"
 	"slices"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // Whoever is asked to confirm a correction must see what it changes. While that task is open, this file lets them

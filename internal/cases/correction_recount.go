@@ -7,8 +7,8 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/platform/idempotency"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // This file corrects the count of an election. The count sheets of polling stations are not fields of the case's

@@ -13,9 +13,9 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/platform/idempotency"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // These tests follow promise 25 and docs/corrections.md. Sun has typed 2,000 元 instead of 3,000 元.

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
 )
 
 // Corrections of wrong values are confirmed by posts (roles in units). This file finds for each wanted confirmer a

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"testing"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 func TestOnlyReadableValuesAreCorrected(t *testing.T) {

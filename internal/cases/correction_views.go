@@ -9,10 +9,10 @@ import (
 	"strings"
 	"time"
 
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/blocks"
 	"gongzhi/internal/record"
 	"gongzhi/internal/required"
-	"gongzhi/procedure"
-	"gongzhi/procedure/blocks"
 )
 
 // This file builds what the console shows about corrections (更正), which fix values that were entered by mistake:

@@ -5,8 +5,8 @@ import (
 	"encoding/json"
 	"slices"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // A correction waits only for those who have something to decide. This file finds the confirmers who have nothing to

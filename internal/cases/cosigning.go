@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"slices"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // In a co-signing stage (会签), several holders each get a task and all must agree. They must be different people, so

@@ -8,10 +8,10 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
-	"gongzhi/internal/domain/damage"
-	"gongzhi/internal/domain/money"
+	"gongzhi/internal/cases/damage"
+	"gongzhi/internal/payments/money"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // This file prepares a case's deadlines for display. A deadline is provisional (暂定) if it was computed for a year

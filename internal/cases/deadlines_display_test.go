@@ -10,9 +10,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // threeWorkdays returns a running clock that began on Monday, 12 October. Its last day is Thursday, the 15th.

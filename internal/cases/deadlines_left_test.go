@@ -8,9 +8,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/polls/consent"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/consent"
 )
 
 // These tests follow promise 27: once a deadline has passed, the task says so.

@@ -10,11 +10,11 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
-	"gongzhi/internal/domain/awaited"
+	"gongzhi/internal/cases/awaited"
 	"gongzhi/internal/platform/each"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // A case that is withdrawn or terminated has no tasks any more, but may still owe money. This file shows such a debt

@@ -9,10 +9,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/domain/awaited"
-	"gongzhi/internal/domain/damage"
+	"gongzhi/internal/cases/awaited"
+	"gongzhi/internal/cases/damage"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // newDebtor returns a workplace whose case was withdrawn today. Its end has dropped the review, in which the bureau's

@@ -10,8 +10,8 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/platform/idempotency"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // A user's request is first stored as a command, and then sent to the case's workflow in Temporal (the engine). This

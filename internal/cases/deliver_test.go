@@ -8,8 +8,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/platform/idempotency"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // These tests follow promise 3: retrying a request is safe.

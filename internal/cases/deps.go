@@ -10,16 +10,16 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
+	"gongzhi/internal/cases/awaited"
 	"gongzhi/internal/clock"
-	"gongzhi/internal/domain/awaited"
-	"gongzhi/internal/domain/document"
-	"gongzhi/internal/domain/money"
-	"gongzhi/internal/domain/payments"
-	"gongzhi/internal/domain/vacancy"
+	"gongzhi/internal/document"
 	"gongzhi/internal/notify"
+	"gongzhi/internal/payments"
+	"gongzhi/internal/payments/money"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
+	"gongzhi/internal/staff/vacancy"
 	"gongzhi/rules"
 )
 

@@ -7,10 +7,10 @@ import (
 	"slices"
 	"time"
 
-	"gongzhi/internal/domain/document"
+	"gongzhi/internal/document"
 	"gongzhi/internal/platform/urlpath"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
 )
 
 // This file lists and renders the printable documents (文书) of a case, such as its approval form. Each is filled

@@ -10,10 +10,10 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
-	"gongzhi/internal/domain/document"
-	"gongzhi/internal/domain/noticedoc"
+	"gongzhi/internal/document"
+	"gongzhi/internal/document/noticedoc"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // This file fills templates with the data of a case to produce its printable documents. Districts have their own

@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"gongzhi/internal/access"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 func TestWhoWorksForTheIssuerOfADocumentOrForAParty(t *testing.T) {

@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // This file saves what a user has typed as a draft when an answer to a task is refused, so that the input is not

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"time"
 
-	"gongzhi/internal/domain/awaited"
+	"gongzhi/internal/cases/awaited"
 	"gongzhi/internal/record"
 )
 

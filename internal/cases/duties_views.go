@@ -8,10 +8,10 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
-	"gongzhi/internal/domain/awaited"
+	"gongzhi/internal/cases/awaited"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // DutyView is work that somebody owes and that no task asks for.

@@ -7,9 +7,9 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
-	"gongzhi/internal/domain/awaited"
+	"gongzhi/internal/cases/awaited"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // Work that has begun in an emergency lapses at the end of procedure.EmergencyClock. This file says so on the case's

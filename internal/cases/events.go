@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // Events returns up to limit events of a case after afterSeq, each with its sentence and without what the

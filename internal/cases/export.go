@@ -9,9 +9,9 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // This file decides whether a user may export a case's record, and what the export must leave out. With a hidden

@@ -8,7 +8,7 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/platform/idempotency"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // RepeatAnswer submits a parent case's answer again in a child case, in the name of r.By or else of its author, with

@@ -9,8 +9,8 @@ import (
 	"slices"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 func (s *Service) loadAttachments(ctx context.Context, ids []string) ([]record.Attachment, error) {

@@ -8,10 +8,10 @@ import (
 	"time"
 
 	"gongzhi/internal/platform/idempotency"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
+	"gongzhi/internal/slicex"
 	"gongzhi/internal/telemetry"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
 )
 
 // Filing is submitting the application that starts a case. This file has the procedure's intake (its validation code)

@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // withUnitFindings returns found, the validation messages of a form, together with those about organisational units

@@ -5,9 +5,9 @@ import (
 	"encoding/json"
 	"time"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // This file lists the changes of a case's form, so that a reviewer sees who has changed which values, and why.

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // This file decides which differences between two versions of a case's form are shown to reviewers as changes. Lowering

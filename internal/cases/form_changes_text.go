@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
 )
 
 // This file puts the change of one field of a case's form into Chinese words. The result is a procedure.ChangedValue,

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // An earlier release may have recorded words that must not be shown. Events never change, so this file applies

@@ -8,8 +8,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 func TestAnEventWithConcealedWordsIsShownWithoutThemAndItsHashes(t *testing.T) {

@@ -6,10 +6,10 @@ import (
 	"strings"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // This file reads the payments of earlier releases. Their definitions name no bank, so titles tell it, and they

@@ -7,8 +7,8 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/platform/idempotency"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // The subject of an open case may cease to exist, for example when its community is merged into another. This file

@@ -3,8 +3,8 @@ package cases
 import (
 	"testing"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 func TestWhatWaitsForTheDecisionWhetherACaseGoesOn(t *testing.T) {

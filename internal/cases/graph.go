@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // This file builds the flowchart on a case's page. It is the procedure's graph, in which each step has a mark that

@@ -5,10 +5,10 @@ import (
 	"slices"
 
 	"gongzhi/internal/access"
-	"gongzhi/internal/domain/casepath"
+	"gongzhi/internal/cases/casepath"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/graph"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/graph"
 )
 
 // This file counts the open cases at each step of a procedure's flowchart, and how many of them are overdue.

@@ -5,10 +5,10 @@ import (
 	"context"
 	"slices"
 
-	"gongzhi/internal/domain/casepath"
-	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
-	"gongzhi/procedure/graph"
+	"gongzhi/internal/cases/casepath"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/graph"
 )
 
 // tracePath returns the path that a case has taken through its procedure, including which answers no longer count

@@ -4,8 +4,8 @@ import (
 	"testing"
 	"time"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 func TestAStepIsLateFromTheMomentItsOpenTaskIsDue(t *testing.T) {

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // describeHalt returns the status sentence of an open case that a technical failure has stopped, and otherwise the zero

@@ -3,7 +3,7 @@ package cases
 import (
 	"encoding/json"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // CaseInput is a request to file a case.

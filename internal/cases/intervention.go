@@ -4,10 +4,10 @@ import (
 	"context"
 
 	"gongzhi/internal/access"
-	"gongzhi/internal/domain/damage"
+	"gongzhi/internal/cases/damage"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // An intervention is an action of an operator that cannot be undone: terminating a case, or sending it back to an

@@ -9,9 +9,9 @@ import (
 	"time"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // An invoice is claimed once in a district. This file compares the invoices of a form with those that are claimed or

@@ -5,10 +5,10 @@ import (
 	"context"
 	"slices"
 
-	"gongzhi/internal/domain/damage"
+	"gongzhi/internal/cases/damage"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // An irregular finding is a doubt which says that something that has happened broke a rule. The entry is accepted as

@@ -11,9 +11,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/platform/idempotency"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // doubtLog is a Reader with the doubts of the workplace's case.

@@ -7,9 +7,9 @@ import (
 	"strings"
 	"time"
 
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
 )
 
 // When several cases report the same problem, a later one can be joined to an earlier one (并案), which is then

@@ -6,8 +6,8 @@ import (
 	"maps"
 	"slices"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // A procedure can repeat a stage for each of several units or periods, in parallel branches (lanes). The values of

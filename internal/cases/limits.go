@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // dropRepeatedLimits keeps a form from getting two messages about one problem. refused are the messages of the JSON

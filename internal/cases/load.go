@@ -9,10 +9,10 @@ import (
 	"time"
 
 	"gongzhi/internal/access"
-	"gongzhi/internal/domain/money"
+	"gongzhi/internal/payments/money"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // This file reads a case from the database into a Loaded, from which its actions and views are computed. The scope is

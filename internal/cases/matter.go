@@ -9,9 +9,9 @@ import (
 	"strings"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // describeMatter returns the summary at the top of a case's page (its "matter"), as the procedure words it. form is

@@ -10,10 +10,10 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
-	"gongzhi/internal/domain/damage"
+	"gongzhi/internal/cases/damage"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // This file gives notices their state: current, amended, replaced or void. Whatever shows a notice reads it through

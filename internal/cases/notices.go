@@ -8,8 +8,8 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/platform/urlpath"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // NoticeViews returns marked notices for display: whether each is still open, whether the session may see its case,

@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/blocks"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/blocks"
 )
 
 // PreviewInput is an answer that the user is about to give, with the form as currently filled in.

@@ -4,8 +4,8 @@ import (
 	"context"
 	"slices"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // An office (科室) is a section within an organisational unit. While it has no members, the head of the unit handles

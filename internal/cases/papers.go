@@ -6,8 +6,8 @@ import (
 	"encoding/json"
 	"slices"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // A procedure.Paper is an attachment that is listed in a field of a case's form. It is linked to the case when that

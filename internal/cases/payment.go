@@ -7,10 +7,10 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/domain/money"
+	"gongzhi/internal/payments/money"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // This file guards the tasks in which a payment is recorded. The payer is shown who has approved which amount, and is

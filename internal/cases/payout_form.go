@@ -10,13 +10,13 @@ import (
 	"slices"
 	"strings"
 
-	"gongzhi/internal/domain/formtable"
-	"gongzhi/internal/domain/money"
-	"gongzhi/internal/domain/payments"
+	"gongzhi/internal/cases/formtable"
+	"gongzhi/internal/payments"
+	"gongzhi/internal/payments/money"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // This file reads from a form whom a payment pays, as far as the user may read it.

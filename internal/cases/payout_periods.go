@@ -5,9 +5,9 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/domain/money"
+	"gongzhi/internal/payments/money"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // findDueTime returns since when the payment of a task is due. For a period, that may be before the task has opened.

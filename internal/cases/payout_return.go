@@ -9,14 +9,14 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
-	"gongzhi/internal/domain/awaited"
-	"gongzhi/internal/domain/money"
-	"gongzhi/internal/domain/payments"
+	"gongzhi/internal/cases/awaited"
+	"gongzhi/internal/payments"
+	"gongzhi/internal/payments/money"
 	"gongzhi/internal/platform/each"
 	"gongzhi/internal/platform/idempotency"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // This file records that a bank has returned a payment (退票) and that it has been made again or waived: see

@@ -10,11 +10,11 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/domain/money"
-	"gongzhi/internal/domain/payments"
+	"gongzhi/internal/payments"
+	"gongzhi/internal/payments/money"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 	"gongzhi/rules"
 )
 

@@ -7,11 +7,11 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/domain/money"
-	"gongzhi/internal/domain/payments"
+	"gongzhi/internal/payments"
+	"gongzhi/internal/payments/money"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // This file derives the transfers of a case's paying tasks from its events. A task has one transfer, and another for

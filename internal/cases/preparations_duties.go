@@ -5,10 +5,10 @@ import (
 	"errors"
 	"fmt"
 
-	"gongzhi/internal/domain/awaited"
+	"gongzhi/internal/cases/awaited"
 	"gongzhi/internal/platform/each"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // ListSigningDuties returns a duty (a to-do item) for each application that an assistant has drafted and that waits

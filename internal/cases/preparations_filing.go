@@ -9,8 +9,8 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/platform/idempotency"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // This file lets an assistant draft an application (a filing) for a superior. The draft is called a preparation, and

@@ -5,8 +5,8 @@ import (
 	"encoding/json"
 	"testing"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // batchLists reads the workplace's case as a batch.

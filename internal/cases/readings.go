@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // This file notes for the audit log that a response shows a case's private fields, attachments or papers. It is given

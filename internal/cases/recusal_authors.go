@@ -4,9 +4,9 @@ import (
 	"context"
 	"slices"
 
-	"gongzhi/internal/domain/money"
+	"gongzhi/internal/payments/money"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // Whoever has entered an amount or a payee in a case's form is its author, and may not approve it while that value is

@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // showSubstitutesInPlan edits, in place, the expected steps that an applicant sees before filing. Where the applicant

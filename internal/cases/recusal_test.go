@@ -6,9 +6,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/access"
-	"gongzhi/internal/domain/money"
+	"gongzhi/internal/payments/money"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 func TestWhoIsRecusedFromATask(t *testing.T) {

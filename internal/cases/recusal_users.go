@@ -5,9 +5,9 @@ import (
 	"slices"
 
 	"gongzhi/internal/access"
-	"gongzhi/internal/domain/damage"
+	"gongzhi/internal/cases/damage"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // RecusedUsers returns, by task id, the ids of the users who are recused (barred by a conflict of interest) from the

@@ -5,9 +5,9 @@ import (
 	"strings"
 	"testing"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // desksReader has other cases than the workplace's own, by number.

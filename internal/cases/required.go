@@ -6,9 +6,9 @@ import (
 	"slices"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/required"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // This file gives package required the checks of filings, answers and corrections. Nothing in it writes.

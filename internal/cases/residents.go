@@ -5,10 +5,10 @@ import (
 	"encoding/json"
 	"slices"
 
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // Residents can object to a public notice of a case. This file reads their objections from the case's events, and

@@ -5,9 +5,9 @@ import (
 	"encoding/json"
 	"slices"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // A reviewer can return a case to an earlier stage for rework. This file fills the new task with what was entered

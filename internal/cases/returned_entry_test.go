@@ -3,7 +3,7 @@ package cases
 import (
 	"testing"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // reviewIsAskedAgain lets the head return the office's answer. The office gets a new task, the last of the case.

@@ -4,8 +4,8 @@ import (
 	"context"
 	"slices"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // Legal periods and limits come from rule packs, which a district can adjust and which change over time. A new case

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"sync"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // Limits of pinnedCache, at which it is emptied.

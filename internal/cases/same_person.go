@@ -4,8 +4,8 @@ import (
 	"encoding/json"
 	"slices"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // otherUnitsByTask returns, by task id, the other units for which the person who answered a task has also answered in

@@ -5,7 +5,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 func TestReadersLearnThatOnePersonHasAnsweredForSeveralUnits(t *testing.T) {

@@ -7,8 +7,8 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // stageEndDays returns the lastEndDays of a schedule, and the day of filing under "". In an election, a round that

@@ -10,10 +10,10 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/platform/each"
 	"gongzhi/internal/platform/idempotency"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // ScheduleStore is what the Scheduler reads and writes beside cases.

@@ -10,8 +10,8 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/platform/idempotency"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // This file keeps open tasks assigned to people who can do them, which is called reseating. A task belongs to a post

@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"gongzhi/internal/platform/each"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // This file chooses the cases whose open tasks are compared with today's staff and reassigned if needed (see

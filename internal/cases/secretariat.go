@@ -6,8 +6,8 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // A meeting decides many cases at once, and keeps one set of minutes. Its secretariat is the office that prepares it.

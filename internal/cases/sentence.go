@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // describeCase returns the status sentence of a case's page: who or what the case waits for, or how it ended.

@@ -10,8 +10,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 func TestARefusedCaseQuotesTheOpinionThatRefusedIt(t *testing.T) {

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // This file has the action with which the admission office sets a community's refusal of work aside (撤销拒绝).

@@ -5,9 +5,9 @@ import (
 	"encoding/json"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // This file turns the entered result of a meeting into the answer to its task, and checks that answer without giving

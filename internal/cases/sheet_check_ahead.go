@@ -5,8 +5,8 @@ import (
 	"encoding/json"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // A review that is closed cannot be opened again. So this file runs the checks of a result that do not need the

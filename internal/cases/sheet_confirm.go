@@ -7,9 +7,9 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/platform/idempotency"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // ConfirmResult answers the meeting's task of a case with the result that waits for the user. fingerprint names what

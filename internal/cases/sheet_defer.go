@@ -7,8 +7,8 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/platform/idempotency"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // deferred is the result of a meeting that puts a case off (暂缓). It answers no task: the secretariat pauses the period

@@ -7,11 +7,11 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
-	"gongzhi/internal/domain/awaited"
+	"gongzhi/internal/cases/awaited"
 	"gongzhi/internal/platform/each"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // This file leads the convenor and the secretariat from their desks to the sheet of a meeting. The tasks keep their own

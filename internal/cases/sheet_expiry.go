@@ -5,8 +5,8 @@ import (
 	"maps"
 	"slices"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // A meeting may have approved work that has ended before the result is entered. This file lifts the refusal of such a

@@ -4,10 +4,10 @@ import (
 	"context"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // The standard of a benefit is the figures in its formula, such as a cap. When a new version of a procedure changes

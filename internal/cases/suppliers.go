@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // A supplier's inquiry or challenge about a purchase is a child case that the buyer handles. The purchase itself has

@@ -3,8 +3,8 @@ package cases
 import (
 	"context"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // blockDisconnected handles a task t that an external system answers through its service account. If the connection

@@ -8,9 +8,9 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/platform/idempotency"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // Other programs use the API through service accounts. This file decides what they may do with cases. Only the server

@@ -4,13 +4,13 @@ import (
 	"context"
 	"slices"
 
-	"gongzhi/internal/domain/awaited"
-	"gongzhi/internal/domain/damage"
-	"gongzhi/internal/domain/money"
+	"gongzhi/internal/cases/awaited"
+	"gongzhi/internal/cases/damage"
+	"gongzhi/internal/payments/money"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // A user can tick several tasks of one stage and give them one answer. The client sends that answer to each task, so

@@ -3,7 +3,7 @@ package cases
 import (
 	"testing"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 func TestWhichAnswersOfADesignedProcedureAreGivenInABatch(t *testing.T) {

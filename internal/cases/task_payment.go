@@ -6,11 +6,11 @@ import (
 	"slices"
 	"strings"
 
-	"gongzhi/internal/domain/awaited"
-	"gongzhi/internal/domain/money"
+	"gongzhi/internal/cases/awaited"
+	"gongzhi/internal/payments/money"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // findTaskPayment returns the sum and the payee for the row of the user's own open task, as far as he may read them. It

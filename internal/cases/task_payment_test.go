@@ -3,8 +3,8 @@ package cases
 import (
 	"testing"
 
-	"gongzhi/internal/domain/awaited"
-	"gongzhi/procedure"
+	"gongzhi/internal/cases/awaited"
+	"gongzhi/internal/procedure"
 )
 
 func TestWhichSumAndPayeeThePayersListShows(t *testing.T) {

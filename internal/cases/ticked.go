@@ -4,10 +4,10 @@ import (
 	"context"
 	"slices"
 
-	"gongzhi/internal/domain/damage"
+	"gongzhi/internal/cases/damage"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
 )
 
 // This file has what the lists of ticked cases share: the poster (公示名单) and the list of payments (发放表).

@@ -5,11 +5,11 @@ import (
 	"slices"
 
 	"gongzhi/internal/access"
-	"gongzhi/internal/domain/document"
-	"gongzhi/internal/domain/noticedoc"
+	"gongzhi/internal/document"
+	"gongzhi/internal/document/noticedoc"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // FillNoticeList renders the notices of some cases as one poster, which is nil if no case has a notice. origin begins

@@ -8,11 +8,11 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/domain/money"
-	"gongzhi/internal/domain/payments"
+	"gongzhi/internal/payments"
+	"gongzhi/internal/payments/money"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
 )
 
 func TestWhomAPayoutNames(t *testing.T) {

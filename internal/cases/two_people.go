@@ -6,9 +6,9 @@ import (
 	"strings"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // Some steps need two different people, such as one who acts and one who confirms. This file finds the earlier acts

@@ -5,8 +5,8 @@ import (
 	"encoding/json"
 	"slices"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // TypedForm is the form of a case as an answer to an open task would leave it, unchecked.

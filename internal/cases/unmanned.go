@@ -8,8 +8,8 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // A task is unmanned if nobody can do it, because its post (a role in a unit) is vacant or all its holders' accounts

@@ -4,7 +4,7 @@ import (
 	"context"
 	"errors"
 
-	"gongzhi/internal/domain/damage"
+	"gongzhi/internal/cases/damage"
 	"gongzhi/internal/record"
 )
 

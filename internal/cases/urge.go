@@ -5,7 +5,7 @@ import (
 	"context"
 
 	"gongzhi/internal/platform/idempotency"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // urgeCase sends a reminder (催办) to the holders of a case's first task that can be urged, and of the other tasks of

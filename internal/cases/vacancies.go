@@ -5,8 +5,8 @@ import (
 	"encoding/json"
 
 	"gongzhi/internal/access"
-	"gongzhi/internal/domain/vacancy"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/staff/vacancy"
 )
 
 // vacancyWarnings returns warnings for an applicant if the new case would need posts (roles in units) that nobody

@@ -3,7 +3,7 @@ package cases
 import (
 	"context"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // StepsVersions says which version of a procedure's steps a case has, and which is the newest.

@@ -4,10 +4,10 @@ import (
 	"context"
 	"slices"
 
-	"gongzhi/internal/domain/money"
+	"gongzhi/internal/payments/money"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
 )
 
 // Validating a form can raise warnings, which do not block its submission. This file stores them for the people who

@@ -5,9 +5,9 @@ import (
 	"encoding/json"
 	"slices"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // Some opinions (comments on tasks) and lists of names are stored in plain text, but shown only to certain readers of a

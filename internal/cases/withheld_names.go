@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // A table in a form may list people from a voters' roll (procedure.RollNames), whom only readers of that roll may

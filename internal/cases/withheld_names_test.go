@@ -5,7 +5,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 const formWithNames = `{"boxes":[{"name":"站"},{"name":"箱","voters":["甲（001）","乙"]}]}`

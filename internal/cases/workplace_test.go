@@ -16,8 +16,8 @@ import (
 	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/clock"
 	"gongzhi/internal/platform/idempotency"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 const (

@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // TestWaited: in production a wait is what it is; in a demonstration days that were passed over are no wait.

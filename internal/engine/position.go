@@ -3,8 +3,8 @@ package engine
 import (
 	"context"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
 )
 
 // Position queries the workflow of a case for its current place in its flow.Definition, which is a procedure written

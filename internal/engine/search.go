@@ -13,7 +13,7 @@ import (
 	"go.temporal.io/api/workflowservice/v1"
 	"go.temporal.io/sdk/temporal"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // EnableSearch enables search attributes for cases started from now on. It creates those that the namespace

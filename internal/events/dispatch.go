@@ -11,8 +11,8 @@ import (
 	"gongzhi/internal/platform/each"
 	"gongzhi/internal/platform/panics"
 	"gongzhi/internal/platform/retry"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // Another system can subscribe to the events of cases. This file queues each event for each subscription as a "push",

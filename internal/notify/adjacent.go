@@ -5,9 +5,9 @@ import (
 	"slices"
 	"time"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // When one person must approve a case in several roles at the same time, several tasks open together. This file lets

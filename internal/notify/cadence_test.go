@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/domain/awaited"
+	"gongzhi/internal/cases/awaited"
 )
 
 func TestARequestAtShortNoticeServesAsTheWarning(t *testing.T) {

@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // This file defines a user's notification preferences. One channel is a webhook, which usually leads to a group chat

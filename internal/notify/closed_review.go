@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // An office closes the reviews of many cases at once, for one meeting (procedure.ActCloseReview). This file tells the

@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"slices"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // This file builds the notifications about a correction (更正), which fixes a wrongly entered value in a case. They

@@ -5,9 +5,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/admissions/admission"
 	"gongzhi/internal/notify"
-	"gongzhi/procedure"
-	"gongzhi/procedure/admission"
+	"gongzhi/internal/procedure"
 )
 
 func TestWhoHearsOfACorrection(t *testing.T) {

@@ -5,9 +5,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/domain/awaited"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/cases/awaited"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
 )
 
 func TestTheOperatorsAreToldIfTheOnlySuperiorIsARecusedHolder(t *testing.T) {

@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/domain/awaited"
-	"gongzhi/procedure"
+	"gongzhi/internal/cases/awaited"
+	"gongzhi/internal/procedure"
 )
 
 // A duty is work that no workflow task asks for, such as the review of a contract. Its holders are the posts or persons

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // This file writes the messages that go out when a case ends. ending_recipients.go finds the groups who get them.

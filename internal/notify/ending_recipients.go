@@ -4,8 +4,8 @@ import (
 	"encoding/json"
 	"slices"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // This file finds the groups of people who are told when a case ends, by the part that they have had in it.

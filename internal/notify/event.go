@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // This file turns the case events that have one obvious recipient, such as a new task or a reminder, into

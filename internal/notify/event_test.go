@@ -8,10 +8,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/admissions/admission"
 	"gongzhi/internal/notify"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/admission"
 	"gongzhi/rules"
 )
 

@@ -11,7 +11,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 func TestOvertakenRemindersAreNotTold(t *testing.T) {

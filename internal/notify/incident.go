@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"time"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // OpenIncident is an unresolved problem from the operations page (运行监控), such as a vacant post or a technical

@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/notify"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 func TestAnIncidentTellsEachOfficerWhatHeCanDo(t *testing.T) {

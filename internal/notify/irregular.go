@@ -3,8 +3,8 @@ package notify
 import (
 	"fmt"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // ReportIrregular returns the message that tells a head of the irregular findings that came with the event e. Messages

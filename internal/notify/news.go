@@ -8,8 +8,8 @@ import (
 	"strings"
 	"time"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // CaseState is a case as it is after an event. Its methods derive the progress messages ("news") for the people who

@@ -11,9 +11,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/notify"
-	"gongzhi/procedure"
-	"gongzhi/procedure/catalog"
-	"gongzhi/procedure/flow"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/catalog"
+	"gongzhi/internal/procedure/flow"
 )
 
 var update = flag.Bool("update", false, "write testdata/news.txt anew")

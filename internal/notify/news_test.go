@@ -9,12 +9,12 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/admissions/admission"
 	"gongzhi/internal/notify"
+	"gongzhi/internal/polls/consent"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/admission"
-	"gongzhi/procedure/consent"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // story is a case whose tasks a test answers, and that delivers its news as the store does: one source once

@@ -10,8 +10,8 @@ import (
 	"strings"
 	"time"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
 )
 
 // Kind is what a message is about. Each kind has a template.

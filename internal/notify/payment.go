@@ -1,9 +1,9 @@
 package notify
 
 import (
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // ReportPayment returns the messages that tell the recipients in to of a payment that was made despite a warning.

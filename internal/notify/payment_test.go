@@ -6,8 +6,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/notify"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 func TestAWarnedPaymentLinksToItsContractOrElseItsCase(t *testing.T) {

@@ -4,8 +4,8 @@ import (
 	"encoding/json"
 	"strings"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // A community that refuses work gets a receipt (回执), which is valid at once. This file has the messages which say

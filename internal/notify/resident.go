@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"slices"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // The kinds of SMS that tell a resident about their own case, whoever has filed it. The texts are fixed, and name

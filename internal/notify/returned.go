@@ -4,8 +4,8 @@ import (
 	"encoding/json"
 	"slices"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // This file notifies the people who lose a task because an operator has sent its case back to an earlier stage

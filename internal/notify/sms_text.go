@@ -6,7 +6,7 @@ import (
 
 	"golang.org/x/text/width"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // An SMS arrives under the platform's sender name, which Chinese SMS show in brackets, but it quotes titles that any

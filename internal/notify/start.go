@@ -4,8 +4,8 @@ import (
 	"encoding/json"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // This file tells the units that have accepted work that its first day has come.

@@ -7,9 +7,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/admissions/admission"
 	"gongzhi/internal/notify"
-	"gongzhi/procedure"
-	"gongzhi/procedure/admission"
+	"gongzhi/internal/procedure"
 )
 
 func TestThoseWhoHaveAcceptedWorkHearOfItsStart(t *testing.T) {

@@ -3,8 +3,8 @@ package notify
 import (
 	"fmt"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // reportSuspension tells the holders of the open tasks and the applicant that the case is suspended.

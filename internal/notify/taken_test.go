@@ -6,9 +6,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/admissions/admission"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/admission"
 )
 
 // drop closes a task as unneeded, and returns the news.

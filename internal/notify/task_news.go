@@ -6,9 +6,9 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/domain/awaited"
+	"gongzhi/internal/cases/awaited"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // This file sums up the messages about one open task: how often its holders were reminded, on which channels they

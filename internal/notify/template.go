@@ -12,8 +12,8 @@ import (
 	"unicode"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
 )
 
 // Template is the text of a kind of message. It may use these text/template actions: fields, if, and range over

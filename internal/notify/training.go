@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"context"
 
-	"gongzhi/internal/domain/training"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
+	"gongzhi/internal/training"
 )
 
 // TrainingSender is the Sender of a demonstration or a training district. It marks every message.

@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/domain/training"
+	"gongzhi/internal/training"
 )
 
 func TestEveryFormOfATrainingMessageIsMarked(t *testing.T) {

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // An incident is one cause that blocks cases, as listed for operators. This file handles what a user does with the

@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 var nine = time.Date(2026, 9, 7, 1, 0, 0, 0, time.UTC) // 09:00 at home

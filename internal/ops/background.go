@@ -5,8 +5,8 @@ import (
 	"context"
 	"time"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // Background work is a job of one process, or a chore, which is a scheduled activity that any worker may run. Its

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // A batch applies one repair to many cases. This file defines a batch and tracks the state of each of its cases.

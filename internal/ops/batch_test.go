@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // TestBatch_Act tries every act on a batch in every state: what is not in the table is refused, and changes nothing.

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"time"
 
-	"gongzhi/internal/domain/damage"
+	"gongzhi/internal/cases/damage"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // This file finds open cases whose Temporal workflow lacks events that the database has, as happens when Temporal is

@@ -6,9 +6,9 @@ import (
 	"time"
 
 	"gongzhi/internal/platform/each"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // FailedChildren reads what ChildDetector needs.

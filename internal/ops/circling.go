@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"gongzhi/internal/platform/each"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // Circle is how often a case was sent back from one stage to another.

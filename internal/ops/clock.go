@@ -10,9 +10,9 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/platform/each"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // This file detects public notices that break a legal time limit, because they were published too late or are

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"time"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // Failing detects cases whose workflow code fails. Cases with the same error form one finding.

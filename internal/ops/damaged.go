@@ -9,10 +9,10 @@ import (
 	"sync/atomic"
 	"time"
 
-	"gongzhi/internal/domain/damage"
+	"gongzhi/internal/cases/damage"
 	"gongzhi/internal/platform/each"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
 )
 
 // This file reports the cases that cannot be read (see package damage), and keeps them from failing other detectors.

@@ -7,10 +7,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/domain/damage"
+	"gongzhi/internal/cases/damage"
 	"gongzhi/internal/platform/each"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // partlyDamaged has a readable case "good", and a case "bad" whose tasks, notices and returns cannot be read.

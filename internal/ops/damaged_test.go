@@ -12,11 +12,11 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/domain/awaited"
-	"gongzhi/internal/domain/damage"
+	"gongzhi/internal/cases/awaited"
+	"gongzhi/internal/cases/damage"
 	"gongzhi/internal/platform/each"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
 )
 
 func TestADamagedCaseKeepsOnlyItsOwnIncidents(t *testing.T) {

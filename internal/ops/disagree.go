@@ -8,10 +8,10 @@ import (
 	"sync/atomic"
 	"time"
 
-	"gongzhi/internal/domain/damage"
+	"gongzhi/internal/cases/damage"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // Differing detects cases that are open in Temporal (the engine) but not in the database (the store), or the reverse,

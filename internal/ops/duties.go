@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/domain/awaited"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/cases/awaited"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
 )
 
 // A duty is work that no workflow task asks for, such as the review of a contract (see awaited.Duty). This file

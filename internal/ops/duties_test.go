@@ -10,9 +10,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/domain/awaited"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/cases/awaited"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
 )
 
 func TestSweep_UnreadableDutiesHideNoTaskAndResolveNothing(t *testing.T) {

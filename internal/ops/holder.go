@@ -1,6 +1,6 @@
 package ops
 
-import "gongzhi/procedure"
+import "gongzhi/internal/procedure"
 
 // The keys of Finding.Facts that name whose work is late, in Finding.Unit. Who holds that post is read when the
 // incident is shown.

@@ -6,9 +6,9 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/platform/each"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // Emergency is an open case whose procedure.EmergencyClock runs.

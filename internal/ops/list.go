@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"time"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // Filter selects incidents. Zero values do not filter, except State.

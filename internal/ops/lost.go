@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"time"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 	"gongzhi/rules"
 )
 

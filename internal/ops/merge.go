@@ -3,7 +3,7 @@ package ops
 import (
 	"time"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // A finding is a problem that a detector sees now, and an incident is the stored record of that problem over time.

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // CalendarDetector finds that this year's holidays are not loaded (缺少放假安排).

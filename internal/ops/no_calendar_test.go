@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 type fixedCalendar struct{ current *calendar.Calendar }

@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // Unreachable detects that Temporal (the engine) does not respond. It runs first, because the other detectors that

@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"time"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // Deserted detects task queues that no worker polls, or whose backlog is too old.

@@ -8,8 +8,8 @@ import (
 	"context"
 	"time"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
 )
 
 // Kind is a kind of incident.

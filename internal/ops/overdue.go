@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/domain/awaited"
+	"gongzhi/internal/cases/awaited"
 	"gongzhi/internal/platform/each"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // Calendars returns a version of the working-day calendar. The empty version means the current one.

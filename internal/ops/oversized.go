@@ -8,8 +8,8 @@ import (
 	"sync/atomic"
 	"time"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // OversizedDetector finds cases whose workflow is near one of Temporal's size limits (办件过长), while they still

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
 )
 
 // Remedy is a repair, which is an operator's action to unblock stuck work (处置). It is unrelated to the remedies in

@@ -7,8 +7,8 @@ import (
 	"maps"
 	"time"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
 )
 
 // reportLife is how long a report of a process counts, so that the troubles of a removed process end.

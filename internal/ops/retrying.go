@@ -9,8 +9,8 @@ import (
 	"strings"
 	"time"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // Repeating detects activities that keep failing. The workers record the failures, because the engine

@@ -6,9 +6,9 @@ import (
 	"time"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // This file builds the table of 运行监控 from the incidents and the late tasks. Which tasks are late is decided by the

@@ -6,9 +6,9 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/domain/awaited"
+	"gongzhi/internal/cases/awaited"
 	"gongzhi/internal/platform/each"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // SilentDetector finds work that has no deadline but has taken longer than expected (长期未办). That covers tasks,

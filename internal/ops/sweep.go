@@ -9,11 +9,11 @@ import (
 	"sync"
 	"time"
 
-	"gongzhi/internal/domain/awaited"
-	"gongzhi/internal/domain/damage"
+	"gongzhi/internal/cases/awaited"
+	"gongzhi/internal/cases/damage"
 	"gongzhi/internal/platform/each"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
 )
 
 // IncidentStore stores incidents.

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // ClockTolerance is how far a stored time may lie ahead without being a fault, since the clocks of machines differ.

@@ -6,9 +6,9 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/platform/each"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // UnlistedCases reads what UnlistedDetector needs.

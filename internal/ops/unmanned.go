@@ -9,9 +9,9 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/platform/each"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // UnmannedTask is a task that nobody can act on.

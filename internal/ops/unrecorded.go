@@ -4,7 +4,7 @@ import (
 	"context"
 	"fmt"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // findUnrecorded returns a finding for each case whose workflow ended before any of its events was stored. It checks

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // After an operator has applied a repair to stuck work, this file tells them whether it helped, by comparing the

@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // TestMerge_How: it is written that a remedy came first only where the cause was still seen when it was carried out.

@@ -4,7 +4,7 @@ import (
 	"encoding/json"
 	"slices"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // StageAnswer is an answer at a stage, with its event.

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // Attachment is one stored file; its content is in the blob store under its hash.

@@ -3,7 +3,7 @@ package record
 import (
 	"slices"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // Audience is a quick filter for who may see any of a set of cases, given as unit paths and task holders. It saves a

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // AuditKind is the category of an audit entry.

@@ -4,7 +4,7 @@ import (
 	"encoding/json"
 	"time"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // A command is a user's request to a case, such as an answer to a task. It is stored first and then sent to the

@@ -3,8 +3,8 @@ package record
 import (
 	"time"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
 )
 
 // Connection is an external system that the steps of a district's own procedures call or wait for. The procedures

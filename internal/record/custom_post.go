@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // CustomPost is a job title that a district defines (自设岗位), with the built-in roles (duties) whose rights it

@@ -4,7 +4,7 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // Deadline is one deadline of a case (期限), with the day-by-day account of how it was computed. The code also calls

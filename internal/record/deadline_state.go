@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // StateName returns in Chinese whether a deadline is running, overdue, paused, met or missed. waits and tasks are

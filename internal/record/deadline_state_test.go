@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 func TestDeadlineStateName(t *testing.T) {

@@ -3,7 +3,7 @@ package record
 import (
 	"time"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // Settlement records that what a case still owed (see procedure.Debt) has been settled.

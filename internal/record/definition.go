@@ -3,7 +3,7 @@ package record
 import (
 	"time"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // Definition is a procedure that a district defines as data (事项定义), with its draft and review state.

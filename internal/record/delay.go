@@ -3,8 +3,8 @@ package record
 import (
 	"slices"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
 )
 
 // This file decides who hears of a delay first. The reports of tasks and of duties and the weekly digests share it.

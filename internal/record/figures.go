@@ -4,7 +4,7 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // This file defines the filters and rows of the statistics pages, such as the board of upcoming deadlines and the

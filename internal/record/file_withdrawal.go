@@ -3,7 +3,7 @@ package record
 import (
 	"time"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // FileWithdrawal records that a file was taken off the public pages. It also holds for the copies of the file, such as

@@ -4,7 +4,7 @@ import (
 	"encoding/json"
 	"time"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // Filing is the current version of a case's application. The form stays in the database; the workflow has only the

@@ -4,10 +4,10 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
-// LateWork is a task that makes its case late (超期). store/cases_late.go has the definition.
+// LateWork is a task that makes its case late (超期). internal/store/cases_late.go has the definition.
 type LateWork struct {
 	Case string
 	Task string

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // ListVersion is one version of a district's list of community work (清单), which says what communities must do,

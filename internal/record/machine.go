@@ -3,7 +3,7 @@ package record
 import (
 	"time"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // The types in this file describe the state of Temporal (the engine) for operators. Their times are real time, until

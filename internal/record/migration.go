@@ -4,7 +4,7 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // Migration is an administrator's order to move the running cases of a district-defined procedure to another version

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"time"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // Missed records a deadline that passed without an answer. It stays with its task or Deadline, even if that later

@@ -4,8 +4,8 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
-	"gongzhi/procedure/blocks"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/blocks"
 	"gongzhi/rules/identity"
 )
 

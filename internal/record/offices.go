@@ -1,6 +1,6 @@
 package record
 
-import "gongzhi/procedure"
+import "gongzhi/internal/procedure"
 
 // An office (科室) is a section within a unit. Each office has a role that stands for all who work in it, so that a
 // task can be addressed to the office.

@@ -3,7 +3,7 @@ package record
 import (
 	"time"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // Focus selects the cases behind one number of the overview (总览). The count and the list use the same condition.

@@ -3,7 +3,7 @@ package record
 import (
 	"slices"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // CanPay reports whether an answer of the task records a payment.

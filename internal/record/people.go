@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"time"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // Post is a role held by a user in a unit for a term.

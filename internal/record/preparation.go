@@ -4,7 +4,7 @@ import (
 	"encoding/json"
 	"time"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // PreparationState is how far a Preparation has got.

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // CaseHead names a case and its latest change. What was derived from the case holds as long as its head is the same.

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
 )
 
 // This file models the reporting lines within an organisational unit: in which office (科室, a section of the unit) a

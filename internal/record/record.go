@@ -7,7 +7,7 @@ package record
 import (
 	"time"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // Case is one run of a procedure (办件), as lists and pages show it.

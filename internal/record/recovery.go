@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // The inputs of each case's workflow are also stored in the database, as its journal. If Temporal (the engine) loses

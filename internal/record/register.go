@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // Register is a table (台账) whose rows are written by cases.

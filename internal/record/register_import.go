@@ -4,7 +4,7 @@ import (
 	"encoding/json"
 	"time"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // RegisterImport is one file that was imported into a register.

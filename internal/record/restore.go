@@ -3,7 +3,7 @@ package record
 import (
 	"time"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // Restored is the type of the change that marks a restore in the feed. It belongs to no case.

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // The permission scopes of a service account, which another system uses to call the API. With any of them it can read

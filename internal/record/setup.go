@@ -3,7 +3,7 @@ package record
 import (
 	"slices"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // DistrictSetup is what a district has chosen on the setup page (开始使用). The zero value uses every procedure.

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // This file converts the stored rows of a case into a procedure.Snapshot, from which the server decides what a user

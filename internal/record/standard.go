@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // A standard is the official rate of a benefit. When it changes, running cases are moved to it by a Migration, and

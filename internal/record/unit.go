@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // Unit is a node of the organisation tree: a city, a district, a department, a street (subdistrict office) or a

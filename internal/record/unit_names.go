@@ -8,8 +8,8 @@ import (
 	"strings"
 	"time"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
 )
 
 // Organisational units can be renamed or merged while a case runs. This file replaces their old names in texts with

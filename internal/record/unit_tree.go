@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"strings"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
 )
 
 // Tree holds all units by code.

@@ -4,8 +4,8 @@ import (
 	"strings"
 	"time"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
 )
 
 // WarnedPayment is a payment that was made despite a warning or after the end of its benefit, or an advance whose

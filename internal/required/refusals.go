@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
 )
 
 // This file compares the validation errors (refusals) of a form before and after a field is emptied, to tell whether

@@ -6,8 +6,8 @@ import (
 	"encoding/json"
 	"slices"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
 )
 
 // CodeMissing is the code of the findings in FieldMarks.Missing.

@@ -4,7 +4,7 @@ import (
 	"encoding/json"
 	"slices"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // search validates variants of one form, each with some inputs (places) emptied or filled with samples, to find the

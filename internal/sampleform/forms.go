@@ -8,12 +8,12 @@ import (
 	"maps"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
-	"gongzhi/procedure/admission"
-	"gongzhi/procedure/consent"
-	"gongzhi/procedure/purchase"
-	"gongzhi/procedure/refusal"
-	"gongzhi/procedure/revision"
+	"gongzhi/internal/admissions/admission"
+	"gongzhi/internal/admissions/refusal"
+	"gongzhi/internal/admissions/revision"
+	"gongzhi/internal/polls/consent"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/purchases/purchase"
 	"gongzhi/rules"
 )
 

@@ -15,8 +15,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/platform/outbound"
+	"gongzhi/internal/store/storetest"
 	"gongzhi/internal/workplace"
-	"gongzhi/store/storetest"
 	mock "gongzhi/test/workplacetest"
 )
 

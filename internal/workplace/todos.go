@@ -6,9 +6,9 @@ import (
 	"net/url"
 	"time"
 
-	"gongzhi/internal/domain/training"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/platform/retry"
+	"gongzhi/internal/training"
 )
 
 // This file mirrors a user's open tasks in the to-do list of the messenger (the vendor), and closes each entry when

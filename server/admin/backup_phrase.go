@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"gongzhi/internal/access"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 	"gongzhi/server/rest"
 )
 

@@ -10,9 +10,9 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
-	"gongzhi/internal/domain/staff"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
+	"gongzhi/internal/staff"
 	"gongzhi/rules/identity"
 	"gongzhi/server/rest"
 )

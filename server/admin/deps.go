@@ -10,15 +10,15 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/awaited"
 	"gongzhi/internal/clock"
-	"gongzhi/internal/domain/awaited"
-	"gongzhi/internal/domain/siteinfo"
-	"gongzhi/internal/domain/table"
-	"gongzhi/internal/domain/vacancy"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/ops"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
+	"gongzhi/internal/siteinfo"
+	"gongzhi/internal/spreadsheet"
+	"gongzhi/internal/staff/vacancy"
 	"gongzhi/server/auth"
 	"gongzhi/server/module"
 	"gongzhi/server/rest"
@@ -35,7 +35,7 @@ type Deps struct {
 	Proposals Proposals
 	Rules     Rules
 	Outbox    Outbox
-	Tables    table.Memory
+	Tables    spreadsheet.Memory
 	Channels  []notify.Channel // the external notification channels that are configured; may be empty
 	PublicURL string           // may be empty
 	Phrase    BackupPhrase     // nil where backups use no recovery phrase

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 	"gongzhi/server/auth"
 	"gongzhi/server/rest"
 )

@@ -9,11 +9,11 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
-	"gongzhi/internal/domain/staff"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/platform/idempotency"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
+	"gongzhi/internal/staff"
 	"gongzhi/server/rest"
 )
 

@@ -8,8 +8,8 @@ import (
 	"golang.org/x/text/width"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 	"gongzhi/server/auth"
 	"gongzhi/server/rest"
 )

@@ -8,10 +8,10 @@ import (
 	"strings"
 
 	"gongzhi/internal/access"
-	"gongzhi/internal/domain/staff"
 	"gongzhi/internal/ops"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
+	"gongzhi/internal/staff"
 	"gongzhi/server/rest"
 )
 

@@ -3,8 +3,8 @@ package admin
 import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/access/policy"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
 

@@ -11,8 +11,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/ops"
-	"gongzhi/procedure"
-	"gongzhi/procedure/consent"
+	"gongzhi/internal/polls/consent"
+	"gongzhi/internal/procedure"
 	"gongzhi/rules"
 	"gongzhi/server/admin"
 	"gongzhi/server/servertest"

@@ -6,9 +6,9 @@ import (
 	"slices"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 	"gongzhi/server/rest"
 )
 

@@ -6,10 +6,10 @@ import (
 	"strings"
 
 	"gongzhi/internal/access"
-	"gongzhi/internal/domain/vacancy"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
+	"gongzhi/internal/staff/vacancy"
 )
 
 // SetupStep is one of the four steps with which a district starts. No step blocks another, or a filing.

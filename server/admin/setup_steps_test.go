@@ -5,9 +5,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/domain/vacancy"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
+	"gongzhi/internal/staff/vacancy"
 )
 
 func TestAnAdministratorsOwnPasswordDoesNotCompleteTheLastStep(t *testing.T) {

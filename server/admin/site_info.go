@@ -5,8 +5,8 @@ import (
 	"encoding/json"
 	"slices"
 
-	"gongzhi/internal/domain/siteinfo"
 	"gongzhi/internal/record"
+	"gongzhi/internal/siteinfo"
 	"gongzhi/server/rest"
 )
 

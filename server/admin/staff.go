@@ -13,14 +13,14 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
-	"gongzhi/internal/domain/staff"
-	"gongzhi/internal/domain/table"
-	"gongzhi/internal/domain/vacancy"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/platform/idempotency"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
+	"gongzhi/internal/spreadsheet"
+	"gongzhi/internal/staff"
+	"gongzhi/internal/staff/vacancy"
 	"gongzhi/server/auth"
 	"gongzhi/server/rest"
 )
@@ -30,17 +30,17 @@ import (
 
 // StaffReport is what a spreadsheet of units, people and posts would add.
 type StaffReport struct {
-	table.Summary
-	Units       []record.Unit       `json:"units"`
-	People      []StaffPerson       `json:"people" doc:"the people who get a post"`
-	Custom      []record.CustomPost `json:"custom" doc:"the new custom posts, from the answers about unknown titles"`
-	Added       int                 `json:"added" doc:"the number of added appointments; one to a custom post is listed once for each of its duties"`
-	Misplaced   []table.BadLine     `json:"misplaced" doc:"the posts in units where no procedure looks for them, at most 500; they can be imported"`
-	Vacancies   []DistrictVacancies `json:"vacancies" doc:"the posts that procedures need and that would still be vacant"`
-	Waiting     []string            `json:"waiting,omitempty" doc:"the added appointments that hold once a second person has confirmed them"`
-	Contacts    []StaffContact      `json:"contacts" doc:"the people whose phone, mail or workplace account is set or changed"`
-	Same        int                 `json:"same" doc:"the number of posts that are there already"`
-	Fingerprint string              `json:"fingerprint" doc:"the fingerprint of what would be added; the import names it"`
+	spreadsheet.Summary
+	Units       []record.Unit         `json:"units"`
+	People      []StaffPerson         `json:"people" doc:"the people who get a post"`
+	Custom      []record.CustomPost   `json:"custom" doc:"the new custom posts, from the answers about unknown titles"`
+	Added       int                   `json:"added" doc:"the number of added appointments; one to a custom post is listed once for each of its duties"`
+	Misplaced   []spreadsheet.BadLine `json:"misplaced" doc:"the posts in units where no procedure looks for them, at most 500; they can be imported"`
+	Vacancies   []DistrictVacancies   `json:"vacancies" doc:"the posts that procedures need and that would still be vacant"`
+	Waiting     []string              `json:"waiting,omitempty" doc:"the added appointments that hold once a second person has confirmed them"`
+	Contacts    []StaffContact        `json:"contacts" doc:"the people whose phone, mail or workplace account is set or changed"`
+	Same        int                   `json:"same" doc:"the number of posts that are there already"`
+	Fingerprint string                `json:"fingerprint" doc:"the fingerprint of what would be added; the import names it"`
 
 	Placed     int               `json:"placed,omitempty" doc:"the number of existing appointments whose office or superior changes"`
 	Renamed    []string          `json:"renamed,omitempty" doc:"the names that are corrected, in words"`
@@ -108,7 +108,7 @@ func (s *Service) importStaff(ctx context.Context, in *staffInput) (*rest.Reply[
 	switch {
 	case err != nil:
 		return nil, err
-	case len(v.Bad) > 0 || table.CountUnanswered(v.Questions) > 0:
+	case len(v.Bad) > 0 || spreadsheet.CountUnanswered(v.Questions) > 0:
 		return nil, procedure.Invalidf("staff.bad_lines", "表中仍有内容须更正或确认，未导入。")
 	case v.Fingerprint != in.RawBody.Data().Fingerprint:
 		return nil, procedure.Conflictf("staff.moved",
@@ -227,7 +227,7 @@ func (s *Service) readStaff(
 	if err != nil {
 		return report, change, err
 	}
-	answers, err = table.WithRemembered(ctx, s.Tables, access.From(ctx).Actor().Unit, answers)
+	answers, err = spreadsheet.WithRemembered(ctx, s.Tables, access.From(ctx).Actor().Unit, answers)
 	if err != nil {
 		return report, change, err
 	}
@@ -251,7 +251,7 @@ func (s *Service) readStaff(
 		Summary:     currentReport.Summary,
 		Custom:      currentReport.Custom,
 		Added:       currentReport.Added,
-		Misplaced:   currentReport.Misplaced[:min(len(currentReport.Misplaced), table.MaxReported)],
+		Misplaced:   currentReport.Misplaced[:min(len(currentReport.Misplaced), spreadsheet.MaxReported)],
 		Fingerprint: idempotency.Digest(fmt.Sprint(currentReport.Staffing, currentReport.Departures)),
 		Departures:  currentReport.Departures,
 		Placed:      len(currentReport.Placements),

@@ -8,11 +8,11 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
-	"gongzhi/internal/domain/staff"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/platform/idempotency"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
+	"gongzhi/internal/staff"
 )
 
 // This file handles the departures of a staff import: existing appointments that the uploaded spreadsheet no longer

@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/domain/staff"
+	"gongzhi/internal/staff"
 	"gongzhi/server/admin"
 	"gongzhi/server/servertest"
 )

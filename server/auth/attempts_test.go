@@ -15,8 +15,8 @@ import (
 
 	"gongzhi/internal/clock"
 	"gongzhi/internal/record"
+	"gongzhi/internal/store/storetest"
 	"gongzhi/server/rest"
-	"gongzhi/store/storetest"
 	"gongzhi/test/pgtest"
 )
 

@@ -1,6 +1,6 @@
 package auth
 
-import "gongzhi/procedure"
+import "gongzhi/internal/procedure"
 
 // LoginInput is the body of a sign-in.
 type LoginInput struct {

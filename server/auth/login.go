@@ -19,9 +19,9 @@ import (
 	"github.com/alexedwards/argon2id"
 
 	"gongzhi/internal/access"
-	"gongzhi/internal/domain/personal"
+	"gongzhi/internal/personal"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
 

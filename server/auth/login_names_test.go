@@ -9,8 +9,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/record"
+	"gongzhi/internal/store/storetest"
 	"gongzhi/server/rest"
-	"gongzhi/store/storetest"
 )
 
 // slowDirectory has one account, and takes time to read it.

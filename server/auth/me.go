@@ -5,9 +5,9 @@ import (
 	"slices"
 
 	"gongzhi/internal/access"
-	"gongzhi/internal/domain/personal"
+	"gongzhi/internal/personal"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
 

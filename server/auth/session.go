@@ -10,7 +10,7 @@ import (
 	"github.com/alexedwards/scs/v2"
 
 	"gongzhi/internal/access"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 	"gongzhi/server/rest"
 )
 

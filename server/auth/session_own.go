@@ -12,8 +12,8 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/platform/dberror"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
 	"gongzhi/server/rest"
 )
 

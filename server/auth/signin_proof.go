@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"gongzhi/internal/access"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 	"gongzhi/server/rest"
 )
 

@@ -9,9 +9,9 @@ import (
 	"regexp"
 	"time"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/sso"
-	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
 

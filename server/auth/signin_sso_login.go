@@ -4,7 +4,7 @@ import (
 	"context"
 	"strings"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // FoldLogin normalises a login at the identity provider for comparison. It lowers only ASCII letters, because the lower

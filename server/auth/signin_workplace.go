@@ -9,9 +9,9 @@ import (
 	"errors"
 	"net/http"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/workplace"
-	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
 

@@ -12,7 +12,7 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/platform/urlpath"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 	"gongzhi/server/auth"
 	"gongzhi/server/servertest"
 )

@@ -8,9 +8,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/store/storetest"
 	"gongzhi/server/auth"
 	"gongzhi/server/servertest"
-	"gongzhi/store/storetest"
 )
 
 func TestASessionLastsWhileTheDatabaseCannotBeWritten(t *testing.T) {

@@ -12,7 +12,7 @@ import (
 	"github.com/alexedwards/scs/v2"
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 	"gongzhi/server/admin"
 	"gongzhi/server/auth"
 	"gongzhi/server/servertest"

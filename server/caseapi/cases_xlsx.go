@@ -10,12 +10,12 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
-	"gongzhi/internal/domain/damage"
-	"gongzhi/internal/domain/money"
-	"gongzhi/internal/domain/table"
+	"gongzhi/internal/cases/damage"
+	"gongzhi/internal/payments/money"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
+	"gongzhi/internal/spreadsheet"
 	"gongzhi/rules"
 	"gongzhi/server/rest"
 )
@@ -64,7 +64,7 @@ func (s *Service) casesXLSX(ctx context.Context, in *casesExportInput) (*rest.St
 		return p.Kind, p
 	})
 
-	sheet := table.Sheet{
+	sheet := spreadsheet.Sheet{
 		Name:  "办件",
 		Texts: []float64{18, 40, 16, 10, 12, 16, 28, 12, 16, 22, 18, 12, 17, 17, 40, 10, 60, 16},
 		Heads: []any{
@@ -113,7 +113,7 @@ func (s *Service) casesXLSX(ctx context.Context, in *casesExportInput) (*rest.St
 		}
 	}
 
-	about := table.Sheet{
+	about := spreadsheet.Sheet{
 		Name:  "说明",
 		Heads: []any{"办件列表"},
 		Texts: []float64{80},
@@ -154,7 +154,7 @@ func (s *Service) casesXLSX(ctx context.Context, in *casesExportInput) (*rest.St
 		title += " " + focus
 	}
 
-	file, err := rest.Workbook(ctx, title, []table.Sheet{sheet, about}, dateHeads...)
+	file, err := rest.Workbook(ctx, title, []spreadsheet.Sheet{sheet, about}, dateHeads...)
 	if err != nil {
 		return nil, err
 	}
@@ -169,7 +169,7 @@ func (s *Service) casesXLSX(ctx context.Context, in *casesExportInput) (*rest.St
 }
 
 // addIrregularColumn adds to the sheet of some cases a last column with their irregular findings.
-func (s *Service) addIrregularColumn(ctx context.Context, sheet *table.Sheet, rows []cases.CaseRow) error {
+func (s *Service) addIrregularColumn(ctx context.Context, sheet *spreadsheet.Sheet, rows []cases.CaseRow) error {
 	if err := s.Cases.AddIrregularities(ctx, rows); err != nil {
 		return err
 	}
@@ -187,7 +187,7 @@ func amountCell(amount *money.CaseAmount) any {
 	if amount == nil {
 		return nil
 	}
-	return table.Yuan(amount.Fen)
+	return spreadsheet.Yuan(amount.Fen)
 }
 
 // describeTotal returns the rows that give the sum of the amounts. They are not in the sheet of cases, so that the

@@ -9,11 +9,11 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
-	"gongzhi/internal/domain/damage"
-	"gongzhi/internal/domain/formtable"
-	"gongzhi/internal/domain/table"
+	"gongzhi/internal/cases/damage"
+	"gongzhi/internal/cases/formtable"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
+	"gongzhi/internal/spreadsheet"
 )
 
 const fieldColumnsNote = "表单字段为导出时的内容，含更正和各环节填写的内容。事项的表单未修改的，各次导出的列相同；仅旧版表单才有的字段列在最后。"
@@ -29,7 +29,7 @@ const (
 // cases. The columns are those of kind, today's procedure, whatever the cases have filled in, so that the exports of
 // two months can be pasted together. It returns the headings of the columns that hold days.
 func (s *Service) addFieldColumns(
-	ctx context.Context, sheet *table.Sheet, kind procedure.Procedure, list []record.Case,
+	ctx context.Context, sheet *spreadsheet.Sheet, kind procedure.Procedure, list []record.Case,
 ) (dayHeads []string, err error) {
 	units := access.From(ctx).Units()
 	fields := formtable.New(func(code string) string { return cmp.Or(units[code].Name, code) })
@@ -84,7 +84,7 @@ func (s *Service) addFieldColumns(
 
 // addReplyColumns appends the replies of each row's case to a sheet. Several replies take a line each. A reply that
 // was entered after its true day has that day, without a time.
-func addReplyColumns(sheet *table.Sheet, replies [][]cases.Reply) {
+func addReplyColumns(sheet *spreadsheet.Sheet, replies [][]cases.Reply) {
 	sheet.Heads = append(sheet.Heads, "答复单位", replyTimeHead, "答复内容")
 	sheet.Texts = append(sheet.Texts, 22, 17, 40)
 
@@ -101,7 +101,7 @@ func addReplyColumns(sheet *table.Sheet, replies [][]cases.Reply) {
 }
 
 // addPaidColumns appends to a sheet when each row's case has last paid, and how much it has paid in all.
-func addPaidColumns(sheet *table.Sheet, paid []cases.PaidTotal) {
+func addPaidColumns(sheet *spreadsheet.Sheet, paid []cases.PaidTotal) {
 	sheet.Heads = append(sheet.Heads, paidDayHead, "已付金额（元）")
 	sheet.Texts = append(sheet.Texts, 14, 16)
 
@@ -111,7 +111,7 @@ func addPaidColumns(sheet *table.Sheet, paid []cases.PaidTotal) {
 		case total.NoSum != "":
 			sum = total.NoSum
 		case !total.LastDay.IsZero():
-			sum = table.Yuan(total.Fen)
+			sum = spreadsheet.Yuan(total.Fen)
 		}
 		sheet.Rows[i] = append(sheet.Rows[i], total.LastDay.String(), sum)
 	}

@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/procedure/flow"
+	"gongzhi/internal/procedure/flow"
 )
 
 func TestWhoDecidesNamesEachPostAndNotTheFiler(t *testing.T) {
@@ -20,7 +20,7 @@ func TestWhoDecidesNamesEachPostAndNotTheFiler(t *testing.T) {
 		return decidingPosts(published.Procedure)
 	}
 
-	file, err := os.ReadFile("../../procedure/flow/testdata/spending.yaml")
+	file, err := os.ReadFile("../../internal/procedure/flow/testdata/spending.yaml")
 	require.NoError(t, err)
 	spending, err := flow.Read(file)
 	require.NoError(t, err)

@@ -5,7 +5,7 @@ import (
 
 	"gongzhi/internal/cases"
 	"gongzhi/internal/record"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 	"gongzhi/server/rest"
 )
 

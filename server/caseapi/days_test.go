@@ -8,8 +8,8 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // TestProgress: what somebody works on runs until its task is due, and while a remedy holds a case the

@@ -16,11 +16,11 @@ import (
 	"golang.org/x/mod/sumdb/note"
 
 	"gongzhi/internal/cases"
-	"gongzhi/internal/domain/archive"
-	"gongzhi/internal/domain/personal"
-	"gongzhi/internal/domain/training"
+	"gongzhi/internal/cases/archive"
+	"gongzhi/internal/personal"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
+	"gongzhi/internal/training"
 	"gongzhi/server/rest"
 )
 

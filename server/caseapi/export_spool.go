@@ -7,7 +7,7 @@ import (
 	"os"
 	"runtime"
 
-	"gongzhi/internal/domain/archive"
+	"gongzhi/internal/cases/archive"
 )
 
 // spool holds the attachments of an archive in a temporary file, between signing and sending them. The file has no

@@ -3,7 +3,7 @@ package caseapi
 import (
 	"context"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 	"gongzhi/server/rest"
 )
 

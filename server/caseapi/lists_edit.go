@@ -6,9 +6,9 @@ import (
 	"strings"
 
 	"gongzhi/internal/access"
-	"gongzhi/internal/domain/lists"
+	"gongzhi/internal/lists"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
 

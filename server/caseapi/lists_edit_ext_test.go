@@ -10,9 +10,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/domain/lists"
+	"gongzhi/internal/lists"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 	"gongzhi/server/caseapi"
 	"gongzhi/server/servertest"
 )

@@ -7,23 +7,23 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"gongzhi/internal/access"
-	"gongzhi/internal/domain/lists"
-	"gongzhi/internal/domain/table"
+	"gongzhi/internal/lists"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
+	"gongzhi/internal/spreadsheet"
 	"gongzhi/server/rest"
 )
 
 // ListKeeper stores imported lists of duties.
 type ListKeeper interface {
-	table.Memory
+	spreadsheet.Memory
 	// ImportNextList stores the next version. It refuses with list.moved when the list in force is no longer v.Base.
 	ImportNextList(ctx context.Context, v record.ListVersion) (record.ListVersion, error)
 }
 
 // ListReport is the result of a dry run of a list import: how the file would change the list in force.
 type ListReport struct {
-	table.Summary
+	spreadsheet.Summary
 	Base     string           `json:"base" doc:"the version compared with; empty for none"`
 	Items    int              `json:"items"`
 	Kept     int              `json:"kept" doc:"the number of items that cases admitted: they stay whatever the file says"`
@@ -93,7 +93,7 @@ func (s *Service) readList(
 		return lists.Report{}, current, err
 	}
 
-	answers, err := table.WithRemembered(ctx, s.Lists, district, upload.Answers)
+	answers, err := spreadsheet.WithRemembered(ctx, s.Lists, district, upload.Answers)
 	if err != nil {
 		return lists.Report{}, current, err
 	}
@@ -147,9 +147,9 @@ func (s *Service) importList(ctx context.Context, in *listImportInput) (*rest.Re
 	switch {
 	case err != nil:
 		return nil, err
-	case table.CountUnanswered(r.Questions) > 0:
+	case spreadsheet.CountUnanswered(r.Questions) > 0:
 		return nil, procedure.Invalidf("list.questions", "核对报告中尚有 %d 个问题未确认，无法导入。请先逐项确认。",
-			table.CountUnanswered(r.Questions))
+			spreadsheet.CountUnanswered(r.Questions))
 	case len(r.Bad) > 0:
 		return nil, procedure.Invalidf("list.bad_lines", "表中有 %d 处须先修改，本次未导入。", len(r.Bad))
 	case form.Base != current.Version:

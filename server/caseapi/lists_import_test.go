@@ -5,7 +5,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // One item of the negative list outweighs all others; what is on no list has to be admitted first.

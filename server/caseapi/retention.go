@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"gongzhi/internal/access"
-	"gongzhi/internal/domain/personal"
-	"gongzhi/procedure"
+	"gongzhi/internal/personal"
+	"gongzhi/internal/procedure"
 	"gongzhi/server/rest"
 )
 

@@ -12,11 +12,11 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
-	"gongzhi/internal/domain/document"
-	"gongzhi/internal/domain/document/docx"
-	"gongzhi/internal/domain/document/fill"
+	"gongzhi/internal/document"
+	"gongzhi/internal/document/docx"
+	"gongzhi/internal/document/fill"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
 

@@ -6,7 +6,7 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 	"gongzhi/server/rest"
 )
 

@@ -1,8 +1,8 @@
 package caseapi
 
 import (
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // ProcedureCard is one procedure of the catalogue (发起).

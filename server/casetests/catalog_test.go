@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/procedure/consent"
+	"gongzhi/internal/polls/consent"
 	"gongzhi/server/caseapi"
 	"gongzhi/server/servertest"
 	"gongzhi/server/servertest/votetest"

@@ -12,10 +12,10 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/polls/consent"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/consent"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 	"gongzhi/server/caseapi"
 	"gongzhi/server/servertest"
 	"gongzhi/server/servertest/votetest"

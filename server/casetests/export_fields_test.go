@@ -8,8 +8,8 @@ import (
 	"github.com/stretchr/testify/require"
 	"github.com/xuri/excelize/v2"
 
-	"gongzhi/internal/domain/formtable"
-	"gongzhi/procedure"
+	"gongzhi/internal/cases/formtable"
+	"gongzhi/internal/procedure"
 	"gongzhi/server/servertest"
 	"gongzhi/test/filetest"
 )

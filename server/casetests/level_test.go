@@ -4,7 +4,7 @@ import (
 	"net/http"
 	"testing"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 	"gongzhi/server/servertest"
 )
 

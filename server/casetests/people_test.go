@@ -8,8 +8,8 @@ import (
 
 	"gongzhi/internal/cases"
 	"gongzhi/internal/ops"
-	"gongzhi/procedure"
-	"gongzhi/procedure/consent"
+	"gongzhi/internal/polls/consent"
+	"gongzhi/internal/procedure"
 	"gongzhi/server/servertest"
 	"gongzhi/server/servertest/votetest"
 )

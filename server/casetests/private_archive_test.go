@@ -11,8 +11,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/domain/archive"
-	"gongzhi/procedure"
+	"gongzhi/internal/cases/archive"
+	"gongzhi/internal/procedure"
 	"gongzhi/server/servertest"
 )
 

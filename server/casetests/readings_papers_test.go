@@ -9,9 +9,9 @@ import (
 	"github.com/stretchr/testify/require"
 	"github.com/xuri/excelize/v2"
 
-	"gongzhi/internal/domain/document"
+	"gongzhi/internal/document"
+	"gongzhi/internal/store/storetest"
 	"gongzhi/server/servertest"
-	"gongzhi/store/storetest"
 )
 
 const (

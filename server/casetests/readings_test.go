@@ -15,10 +15,10 @@ import (
 	"github.com/xuri/excelize/v2"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
+	"gongzhi/internal/store/storetest"
 	"gongzhi/server/servertest"
-	"gongzhi/store/storetest"
 )
 
 const formOfPhone = `{"phone":"` + privatePhone + `"}`

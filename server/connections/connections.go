@@ -12,9 +12,9 @@ import (
 	"unicode/utf8"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
 	"gongzhi/server/rest"
 )
 

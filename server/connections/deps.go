@@ -5,8 +5,8 @@ import (
 	"context"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 	"gongzhi/server/module"
 	"gongzhi/server/rest"
 )

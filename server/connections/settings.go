@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"gongzhi/internal/platform/webhook"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // changedConnection validates change and returns old with it applied. It creates a signing secret if needed or

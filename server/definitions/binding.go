@@ -7,10 +7,10 @@ import (
 	"slices"
 
 	"gongzhi/internal/access"
-	"gongzhi/internal/domain/vacancy"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
+	"gongzhi/internal/staff/vacancy"
 	"gongzhi/rules/identity"
 )
 

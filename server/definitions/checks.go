@@ -6,8 +6,8 @@ import (
 	"slices"
 	"sync"
 
-	"gongzhi/procedure/flow"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/slicex"
 )
 
 // Limits of the check of a definition. The check lists every path that a case could take through the definition. These

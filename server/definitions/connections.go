@@ -3,7 +3,7 @@ package definitions
 import (
 	"context"
 
-	"gongzhi/procedure/flow"
+	"gongzhi/internal/procedure/flow"
 )
 
 // connections returns the systems that the definitions of a district can call or wait for.

@@ -10,9 +10,9 @@ import (
 	"time"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
 	"gongzhi/server/rest"
 )
 

@@ -9,9 +9,9 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/clock"
 	"gongzhi/internal/jobs"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
 	"gongzhi/server/module"
 	"gongzhi/server/rest"
 )

@@ -5,10 +5,10 @@ import (
 	"fmt"
 
 	"gongzhi/internal/access"
-	"gongzhi/internal/domain/awaited"
+	"gongzhi/internal/cases/awaited"
 	"gongzhi/internal/platform/each"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // This file derives the duties that concern definitions, such as reviewing a draft before it is published. A duty is

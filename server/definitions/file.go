@@ -3,9 +3,9 @@ package definitions
 import (
 	"bytes"
 
-	"gongzhi/internal/domain/table"
-	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/spreadsheet"
 )
 
 // parseDefinitionFile parses a definition from text, or from saved (file bytes in UTF-8, UTF-16 or GBK). Giving
@@ -21,6 +21,6 @@ func parseDefinitionFile(text string, saved []byte) (*flow.Definition, error) {
 		return nil, procedure.Invalidf("definition.unreadable",
 			"不支持 Word、Excel 或压缩文件。请选择从「事项设计」导出的文件，或另存为纯文本。")
 	}
-	text, _ = table.Decode(saved) // Read names the line of what could not be decoded
+	text, _ = spreadsheet.Decode(saved) // Read names the line of what could not be decoded
 	return flow.Read([]byte(text))
 }

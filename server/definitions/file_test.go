@@ -10,7 +10,7 @@ import (
 	"golang.org/x/text/encoding/simplifiedchinese"
 	"golang.org/x/text/encoding/unicode"
 
-	"gongzhi/procedure/flow"
+	"gongzhi/internal/procedure/flow"
 	"gongzhi/server/definitions"
 	"gongzhi/server/servertest"
 )

@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/procedure/flow"
+	"gongzhi/internal/procedure/flow"
 	"gongzhi/server/definitions"
 	"gongzhi/server/servertest"
 )

@@ -13,7 +13,7 @@ import (
 
 func TestADistrictIsToldOfAnOlderTemplateInTheListAndTheEditor(t *testing.T) {
 	t.Parallel()
-	earlier, err := os.ReadFile("../../procedure/flow/library/released/9/membership.yaml")
+	earlier, err := os.ReadFile("../../internal/procedure/flow/library/released/9/membership.yaml")
 	require.NoError(t, err)
 
 	for count, request := range map[int]servertest.Object{

@@ -11,11 +11,11 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
-	"gongzhi/internal/domain/vacancy"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
+	"gongzhi/internal/staff/vacancy"
 	"gongzhi/server/rest"
 )
 

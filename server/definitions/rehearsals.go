@@ -6,8 +6,8 @@ import (
 	"sync"
 	"sync/atomic"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // A rehearsal simulates every path through a draft definition before it is published. This file runs rehearsals as

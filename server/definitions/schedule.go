@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure/flow"
+	"gongzhi/internal/procedure/flow"
 )
 
 // shownStarts is how many dates of a schedule a page shows.

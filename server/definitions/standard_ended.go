@@ -7,10 +7,10 @@ import (
 	"strings"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/domain/money"
+	"gongzhi/internal/payments/money"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // This file computes the arrears of ended cases when the rates of a benefit (its "standard") change. An ended case is

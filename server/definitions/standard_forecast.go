@@ -5,9 +5,9 @@ import (
 	"context"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // When the rates of a benefit (its "standard") change, the arrears of a case are listed only once it has been migrated

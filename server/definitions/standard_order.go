@@ -10,9 +10,9 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/jobs"
 	"gongzhi/internal/platform/each"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // This file carries out a migration order that changes the rates of a benefit (its "standard"). Such an order names the

@@ -12,8 +12,8 @@ import (
 
 	"gongzhi/internal/cases"
 	"gongzhi/internal/clock"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // definitionStore is Definitions under a name that none of its methods has.

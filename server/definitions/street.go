@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"gongzhi/internal/access"
-	"gongzhi/procedure/flow"
+	"gongzhi/internal/procedure/flow"
 )
 
 // The administrator of a street (subdistrict office) may manage only that street's own procedure definitions. This file

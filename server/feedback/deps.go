@@ -8,12 +8,12 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/access/policy"
+	"gongzhi/internal/cases/awaited"
 	"gongzhi/internal/clock"
-	"gongzhi/internal/domain/awaited"
 	"gongzhi/internal/jobs"
 	"gongzhi/internal/notify"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 	"gongzhi/server/module"
 	"gongzhi/server/rest"
 )

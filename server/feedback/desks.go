@@ -8,8 +8,8 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/notify"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // This file decides who reads and answers a complaint or suggestion. Each is addressed to a "desk", a group of

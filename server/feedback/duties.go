@@ -4,10 +4,10 @@ import (
 	"context"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/domain/awaited"
+	"gongzhi/internal/cases/awaited"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // answerDays is how many days after it was written feedback is expected to be answered.

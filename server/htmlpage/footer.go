@@ -3,7 +3,7 @@ package htmlpage
 import (
 	"context"
 
-	"gongzhi/internal/domain/siteinfo"
+	"gongzhi/internal/siteinfo"
 )
 
 type footerKey struct{}

@@ -6,15 +6,15 @@ import (
 	"context"
 
 	"gongzhi/internal/cases"
-	"gongzhi/internal/domain/awaited"
-	"gongzhi/internal/domain/document"
-	"gongzhi/internal/domain/payments"
+	"gongzhi/internal/cases/awaited"
+	"gongzhi/internal/document"
 	"gongzhi/internal/jobs"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/ops"
+	"gongzhi/internal/payments"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 	"gongzhi/server/rest"
 )
 

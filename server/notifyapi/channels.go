@@ -7,8 +7,8 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/notify"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
 	"gongzhi/server/rest"
 )
 

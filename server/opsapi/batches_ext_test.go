@@ -11,8 +11,8 @@ import (
 
 	"gongzhi/internal/notify"
 	"gongzhi/internal/ops"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 	"gongzhi/server/opsapi"
 	"gongzhi/server/rest"
 	"gongzhi/server/servertest"

@@ -9,9 +9,9 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/ops"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // This file selects the cases of a batch, which applies one repair to many cases. The selection is fixed when the batch

@@ -12,11 +12,11 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/ops"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
+	"gongzhi/internal/store/storetest"
 	"gongzhi/server/opsapi"
 	"gongzhi/server/servertest"
-	"gongzhi/store/storetest"
 )
 
 // recordCases appends n cases, numbered after from, without filings or tasks. Concurrent appends share

@@ -16,8 +16,8 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/platform/idempotency"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
 

@@ -7,8 +7,8 @@ import (
 
 	"gongzhi/internal/cases"
 	"gongzhi/internal/ops"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 func TestABatchGivesAwayOneSeatOfARound(t *testing.T) {

@@ -7,7 +7,7 @@ import (
 
 	"gongzhi/internal/cases"
 	"gongzhi/internal/ops"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 	"gongzhi/server/servertest"
 )
 

@@ -8,7 +8,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/ops"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 	"gongzhi/server/module"
 )
 

@@ -4,9 +4,9 @@ import (
 	"context"
 
 	"gongzhi/internal/ops"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // IncidentPerson is somebody who holds the work of an incident. His mobile number is only for administrators, and so is

@@ -11,8 +11,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/ops"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 	"gongzhi/server/opsapi"
 	"gongzhi/server/servertest"
 )

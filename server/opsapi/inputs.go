@@ -3,7 +3,7 @@ package opsapi
 import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/ops"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 	"gongzhi/server/rest"
 )
 

@@ -6,9 +6,9 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/ops"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // isIntervention reports whether a repair ends a case or sends it back, so that no party to the case may

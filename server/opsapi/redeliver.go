@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"gongzhi/internal/notify"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
 

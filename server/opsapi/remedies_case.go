@@ -9,8 +9,8 @@ import (
 	"gongzhi/internal/notify"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/platform/idempotency"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
 

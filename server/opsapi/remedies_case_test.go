@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/ops"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 	"gongzhi/server/opsapi"
 	"gongzhi/server/servertest"
 )

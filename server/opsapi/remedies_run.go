@@ -10,7 +10,7 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/platform/idempotency"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 	"gongzhi/server/rest"
 )
 

@@ -13,9 +13,9 @@ import (
 
 	"gongzhi/internal/cases"
 	"gongzhi/internal/ops"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/blocks"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/blocks"
 	"gongzhi/server/opsapi"
 	"gongzhi/server/servertest"
 )

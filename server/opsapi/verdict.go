@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"gongzhi/internal/ops"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
 	"gongzhi/server/module"
 )
 

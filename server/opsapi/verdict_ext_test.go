@@ -12,7 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/ops"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 	"gongzhi/server/module"
 	"gongzhi/server/opsapi"
 	"gongzhi/server/servertest"

@@ -5,9 +5,9 @@ import (
 	"strings"
 
 	"gongzhi/internal/cases"
-	"gongzhi/internal/domain/payments"
+	"gongzhi/internal/payments"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
 

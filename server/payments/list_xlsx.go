@@ -8,10 +8,10 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
-	"gongzhi/internal/domain/payments"
-	"gongzhi/internal/domain/table"
+	"gongzhi/internal/payments"
 	"gongzhi/internal/record"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
+	"gongzhi/internal/spreadsheet"
 	"gongzhi/server/rest"
 )
 
@@ -45,13 +45,13 @@ func DateHeads() []string { return []string{"支付日期", "付款期限", "退
 
 // Sheets returns the export of some payments. Each state has its own sheet, so that adding up a column never mixes
 // money that was paid with money that is due or has come back. caveat is the notice of a partial view, or "".
-func Sheets(rows []ListedPayment, chosen payments.State, caveat string) (sheets []table.Sheet) {
+func Sheets(rows []ListedPayment, chosen payments.State, caveat string) (sheets []spreadsheet.Sheet) {
 	for _, total := range addUp(rows, chosen) {
 		dayHead := "支付日期"
 		if total.State == payments.Due {
 			dayHead = "付款期限"
 		}
-		sheet := table.Sheet{
+		sheet := spreadsheet.Sheet{
 			Name:  total.State.Title(),
 			Texts: []float64{12, 18, 16, 28, 20, 16, 22, 18, 26, 15, 16, 12, 30},
 			Heads: []any{
@@ -67,7 +67,7 @@ func Sheets(rows []ListedPayment, chosen payments.State, caveat string) (sheets 
 		sheet.Rows = append(sheet.Rows, listTotalCells(total, caveat != ""))
 		sheets = append(sheets, sheet)
 	}
-	return table.WithCaveat(sheets, caveat)
+	return spreadsheet.WithCaveat(sheets, caveat)
 }
 
 func (p ListedPayment) listCells() []any {

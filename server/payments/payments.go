@@ -9,10 +9,10 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
-	"gongzhi/internal/domain/awaited"
-	"gongzhi/internal/domain/payments"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/cases/awaited"
+	"gongzhi/internal/payments"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
 	"gongzhi/server/module"
 	"gongzhi/server/rest"
 )

@@ -8,7 +8,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/record"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 func TestAPeriodIsComparedWithTheSameDaysBeforeIt(t *testing.T) {

@@ -6,12 +6,12 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/domain/document/documenttest"
+	"gongzhi/internal/document/documenttest"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
+	"gongzhi/internal/store/storetest"
 	"gongzhi/server/reporting"
-	"gongzhi/store/storetest"
 )
 
 func TestTheBriefingsTemplateFitsItsPlaceholders(t *testing.T) {

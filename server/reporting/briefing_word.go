@@ -11,9 +11,9 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
-	"gongzhi/internal/domain/document"
+	"gongzhi/internal/document"
 	"gongzhi/internal/record"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 	"gongzhi/server/rest"
 )
 

@@ -10,9 +10,9 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/clock"
-	"gongzhi/internal/domain/indicators"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
+	"gongzhi/internal/reports/indicators"
 	"gongzhi/server/module"
 	"gongzhi/server/rest"
 )

@@ -7,9 +7,9 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/access/partial"
-	"gongzhi/internal/domain/indicators"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
+	"gongzhi/internal/reports/indicators"
 	"gongzhi/server/rest"
 )
 

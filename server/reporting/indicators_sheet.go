@@ -4,9 +4,9 @@ import (
 	"context"
 	"reflect"
 
-	"gongzhi/internal/domain/indicators"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
+	"gongzhi/internal/reports/indicators"
 	"gongzhi/server/rest"
 )
 

@@ -7,12 +7,12 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/domain/indicators"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
+	"gongzhi/internal/reports/indicators"
+	"gongzhi/internal/store/storetest"
 	"gongzhi/server/reporting"
 	"gongzhi/server/servertest"
-	"gongzhi/store/storetest"
 )
 
 func scores(w *servertest.World, login, query string) reporting.IndicatorsView {

@@ -11,15 +11,15 @@ import (
 
 	"gongzhi/internal/cases"
 	"gongzhi/internal/ops"
+	"gongzhi/internal/polls/consent"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/consent"
+	"gongzhi/internal/store/storetest"
 	"gongzhi/server/auth"
 	"gongzhi/server/module"
 	"gongzhi/server/reporting"
 	"gongzhi/server/servertest"
 	"gongzhi/server/servertest/votetest"
-	"gongzhi/store/storetest"
 	"gongzhi/test/filetest"
 )
 

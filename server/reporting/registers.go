@@ -8,10 +8,10 @@ import (
 	"time"
 
 	"gongzhi/internal/access"
-	"gongzhi/internal/domain/table"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
+	"gongzhi/internal/spreadsheet"
 	"gongzhi/server/rest"
 )
 
@@ -21,7 +21,7 @@ import (
 // Registers reads what cases have written into the registers of a district.
 type Registers interface {
 	RegisterImports
-	table.Memory
+	spreadsheet.Memory
 	Registers(ctx context.Context, reader record.RegisterReader, district string) ([]record.Register, error)
 	// RegisterRows returns a page of rows, and marks which of their cases are within the scope.
 	RegisterRows(

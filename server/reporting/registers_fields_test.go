@@ -5,10 +5,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/store/storetest"
 	"gongzhi/server/servertest"
-	"gongzhi/store/storetest"
 )
 
 func TestARegisterShowsDecimalsChoicesAndRows(t *testing.T) {

@@ -11,11 +11,11 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
-	"gongzhi/internal/domain/registers"
-	"gongzhi/internal/domain/table"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
+	"gongzhi/internal/reports/registers"
+	"gongzhi/internal/spreadsheet"
 	"gongzhi/server/rest"
 )
 
@@ -194,7 +194,7 @@ func (s *Service) compareUpload(
 		return registers.Report{}, "", err
 	}
 
-	all, err := table.WithRemembered(ctx, s.Registers, t.Unit, upload.Answers)
+	all, err := spreadsheet.WithRemembered(ctx, s.Registers, t.Unit, upload.Answers)
 	if err != nil {
 		return registers.Report{}, "", err
 	}
@@ -255,7 +255,7 @@ func (s *Service) importRegister(
 	}
 
 	report, name, err := s.compareUpload(ctx, t, r, form.File, form.Answers)
-	switch open := table.CountUnanswered(report.Questions); {
+	switch open := spreadsheet.CountUnanswered(report.Questions); {
 	case err != nil:
 		return nil, err
 	case open > 0:

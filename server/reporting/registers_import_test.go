@@ -6,12 +6,12 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
+	"gongzhi/internal/store/storetest"
 	"gongzhi/server/reporting"
 	"gongzhi/server/servertest"
-	"gongzhi/store/storetest"
 )
 
 func TestImportIntoARegister(t *testing.T) {

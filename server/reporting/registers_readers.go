@@ -7,8 +7,8 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // registerReader returns the scope and posts with which a session reads registers. A department's post reads for its

@@ -10,13 +10,13 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/domain/personal"
+	"gongzhi/internal/personal"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
+	"gongzhi/internal/store/storetest"
 	"gongzhi/server/reporting"
 	"gongzhi/server/servertest"
-	"gongzhi/store/storetest"
 	"gongzhi/test/filetest"
 )
 

@@ -9,10 +9,10 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
-	"gongzhi/internal/domain/table"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
+	"gongzhi/internal/spreadsheet"
 	"gongzhi/server/rest"
 )
 
@@ -39,7 +39,7 @@ func (s *Service) registerXLSX(ctx context.Context, in *registerExportInput) (*r
 	}
 
 	columns := all[i].Columns
-	out := table.Sheet{Name: "台账"} // not its title, which may hold what the name of a sheet must not
+	out := spreadsheet.Sheet{Name: "台账"} // not its title, which may hold what the name of a sheet must not
 	dates := []string{"最近记入"}
 	for _, c := range columns {
 		title, width := c.Title, 18.0
@@ -74,7 +74,7 @@ func (s *Service) registerXLSX(ctx context.Context, in *registerExportInput) (*r
 	record.NoteExport(ctx, record.AuditEntry{What: "导出台账", Name: f.Register}, listSourceCases(rows))
 
 	title := f.Register + " " + s.Clock.Today()
-	return rest.Workbook(ctx, title, []table.Sheet{out}, dates...)
+	return rest.Workbook(ctx, title, []spreadsheet.Sheet{out}, dates...)
 }
 
 // listSourceCases returns the numbers of the cases that have written some rows.
@@ -117,7 +117,7 @@ func cellValue(cell record.RegisterCell, column record.RegisterColumn, units map
 	summed := cell.Type == column.Type && cell.Unit == column.Unit && json.Unmarshal(cell.Value, &n) == nil
 	switch {
 	case summed && cell.Type == procedure.FieldMoney:
-		return table.Yuan(n)
+		return spreadsheet.Yuan(n)
 	case summed && cell.Type == procedure.FieldNumber && cell.Places > 0:
 		return float64(n) / math.Pow10(cell.Places)
 	case summed && cell.Type == procedure.FieldNumber:

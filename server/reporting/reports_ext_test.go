@@ -11,8 +11,8 @@ import (
 	"github.com/xuri/excelize/v2"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 	"gongzhi/server/reporting"
 	"gongzhi/server/servertest"
 	"gongzhi/server/servertest/votetest"

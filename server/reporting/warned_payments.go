@@ -6,8 +6,8 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
-	"gongzhi/internal/domain/table"
 	"gongzhi/internal/record"
+	"gongzhi/internal/spreadsheet"
 )
 
 // listWarnedPayments returns the "warned payments" of a performance report: payments that went ahead despite a warning,
@@ -35,8 +35,8 @@ func showsContractsOf(unit string, units map[string]record.Unit, scope record.Sc
 	return seesUnit && isChosen && f.Kind == ""
 }
 
-func warnedPaymentsSheet(list []record.WarnedPayment) table.Sheet {
-	sheet := table.Sheet{
+func warnedPaymentsSheet(list []record.WarnedPayment) spreadsheet.Sheet {
+	sheet := spreadsheet.Sheet{
 		Name:  "有疑点的付款",
 		Texts: []float64{12, 18, 36, 20, 80},
 		Heads: []any{"登记日期", "办件编号", "办件或者合同", "付款人", "疑点"},

@@ -7,8 +7,8 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
-	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
 	"gongzhi/server/rest"
 )
 

@@ -8,7 +8,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/clock"
-	"gongzhi/internal/domain/personal"
+	"gongzhi/internal/personal"
 	"gongzhi/server/auth"
 	"gongzhi/server/module"
 )

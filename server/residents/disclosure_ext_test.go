@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/procedure/flow"
+	"gongzhi/internal/procedure/flow"
 	"gongzhi/server/residents"
 	"gongzhi/server/servertest"
 )

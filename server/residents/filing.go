@@ -13,13 +13,13 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
-	"gongzhi/internal/domain/personal"
+	"gongzhi/internal/personal"
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/platform/picture"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
 	"gongzhi/internal/record"
 	"gongzhi/internal/telemetry"
-	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
 	"gongzhi/server/rest"
 )
 

@@ -4,8 +4,8 @@ import (
 	"context"
 	"slices"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // addNotices adds the case's notices to f's steps, and sets f.Display to the last one that takes objections. If the

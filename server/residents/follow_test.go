@@ -7,9 +7,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
 )
 
 func TestASilenceIsToldAsThatOfWhoeverCouldAnswer(t *testing.T) {

@@ -10,9 +10,9 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases/caseforms"
-	"gongzhi/internal/domain/document"
+	"gongzhi/internal/document"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
 

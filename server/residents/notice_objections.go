@@ -9,11 +9,11 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
-	"gongzhi/internal/domain/personal"
+	"gongzhi/internal/personal"
 	"gongzhi/internal/platform/idempotency"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/telemetry"
-	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
 

@@ -3,7 +3,7 @@ package residents
 import (
 	"context"
 
-	"gongzhi/internal/domain/personal"
+	"gongzhi/internal/personal"
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/record"
 	"gongzhi/server/rest"

@@ -4,8 +4,8 @@ import (
 	"encoding/json"
 	"strings"
 
+	"gongzhi/internal/procedure/flow"
 	"gongzhi/internal/record"
-	"gongzhi/procedure/flow"
 )
 
 // smsField returns the field to whose number text messages go, or "" if none are sent.

@@ -7,9 +7,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/domain/personal"
-	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
+	"gongzhi/internal/personal"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
 )
 
 func TestTextsArePromisedOnlyWhereTheyAreSent(t *testing.T) {

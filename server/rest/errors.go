@@ -14,11 +14,11 @@ import (
 	"strconv"
 	"strings"
 
-	"gongzhi/internal/domain/damage"
+	"gongzhi/internal/cases/damage"
 	"gongzhi/internal/platform/dberror"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
 	"gongzhi/internal/telemetry"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
 )
 
 // ProblemType is the media type of a problem.

@@ -10,8 +10,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/telemetry"
-	"gongzhi/procedure"
 )
 
 func TestEveryRefusalHasAStatus(t *testing.T) {

@@ -5,7 +5,7 @@ import (
 	"path"
 	"strings"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 var errFileName = procedure.Invalidf("file.name", "文件名无效，请重命名后重新上传。")

@@ -11,7 +11,7 @@ import (
 
 	"github.com/gabriel-vasile/mimetype"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // DOCX is the media type of a Word document.

@@ -11,7 +11,7 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"gongzhi/internal/platform/idempotency"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // KeyHeader is the header of the idempotency key, which a client sends unchanged when it retries a write.

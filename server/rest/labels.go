@@ -9,7 +9,7 @@ import (
 	"strings"
 	"sync"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 //go:embed labels.json

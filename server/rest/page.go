@@ -9,7 +9,7 @@ import (
 	"github.com/gin-gonic/gin"
 
 	"gongzhi/internal/platform/urlpath"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // Page is a part of the site that the server renders itself, outside the API and the console.

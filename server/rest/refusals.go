@@ -4,7 +4,7 @@ import (
 	"errors"
 	"strings"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // RequireName trims the name of a unit or a person and refuses a blank one.

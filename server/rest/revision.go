@@ -6,7 +6,7 @@ import (
 	"encoding/json"
 	"slices"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // Revised is part of the views and inputs of settings that a route replaces: see Route.Replacing. Their revision is a

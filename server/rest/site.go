@@ -14,7 +14,7 @@ import (
 
 	"github.com/gin-gonic/gin"
 
-	"gongzhi/internal/domain/training"
+	"gongzhi/internal/training"
 )
 
 // Site says where browsers reach the program. The zero value is the root of a host, outside any frame.

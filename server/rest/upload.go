@@ -5,7 +5,7 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // Upload reads and closes an uploaded file. It returns at most limit+1 bytes, so that the caller can tell an oversized

@@ -3,16 +3,16 @@ package rest
 import (
 	"context"
 
-	"gongzhi/internal/domain/table"
-	"gongzhi/internal/domain/training"
+	"gongzhi/internal/spreadsheet"
+	"gongzhi/internal/training"
 )
 
 // Workbook returns the download of an export, whose name and printed pages have the title. See table.Workbook.
-func Workbook(ctx context.Context, title string, sheets []table.Sheet, dateHeads ...string) (*Stream, error) {
+func Workbook(ctx context.Context, title string, sheets []spreadsheet.Sheet, dateHeads ...string) (*Stream, error) {
 	if SiteOf(ctx).Training {
 		title += training.Mark
 	}
 
-	content, err := table.Workbook(title, sheets, dateHeads...)
+	content, err := spreadsheet.Workbook(title, sheets, dateHeads...)
 	return File(title+".xlsx", XLSX, content), err
 }

@@ -8,8 +8,8 @@ import (
 
 	"gongzhi/internal/cases"
 	"gongzhi/internal/platform/idempotency"
-	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
 	"gongzhi/server/residents"
 )
 

@@ -10,9 +10,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/store/stores"
+	"gongzhi/internal/store/stores"
 )
 
 // fixturePrefix begins the id of every command that a builder stores.

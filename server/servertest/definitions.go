@@ -6,10 +6,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
-	"gongzhi/store/stores"
+	"gongzhi/internal/store/stores"
 )
 
 // Rehearsing is a fake definitions.Rehearser. Real simulations are tested with

@@ -9,10 +9,10 @@ import (
 	"time"
 
 	"gongzhi/internal/notify"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
-	"gongzhi/store/stores"
+	"gongzhi/internal/store/stores"
 )
 
 // Engine is a fake cases.Engine that runs no workflow. It starts the case of a filing, and completes any other command

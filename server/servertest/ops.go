@@ -12,8 +12,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/ops"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 	"gongzhi/server"
 	"gongzhi/server/opsapi"
 )

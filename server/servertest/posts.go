@@ -3,7 +3,7 @@ package servertest
 import (
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // AlsoHolds gives a user one more post, and returns its ID.

@@ -4,8 +4,8 @@ import (
 	"net/url"
 	"time"
 
-	"gongzhi/procedure"
-	"gongzhi/store/storetest"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/store/storetest"
 )
 
 // OfPartners is the query string that selects the sample register.

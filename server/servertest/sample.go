@@ -10,10 +10,10 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/cases/casestest"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/store/stores"
-	"gongzhi/store/storetest"
+	"gongzhi/internal/store/stores"
+	"gongzhi/internal/store/storetest"
 )
 
 // SampleNumber is the number of the sample case.

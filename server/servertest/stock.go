@@ -14,12 +14,12 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/apiclient"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
+	"gongzhi/internal/store/storetest"
 	"gongzhi/server/opsapi"
 	"gongzhi/server/residents"
-	"gongzhi/store/storetest"
 )
 
 // This file has helpers and sample data that the API tests of several packages share.

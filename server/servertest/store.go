@@ -7,7 +7,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/record"
-	"gongzhi/store/stores"
+	"gongzhi/internal/store/stores"
 )
 
 // reader is the store's Reader in case time, with the fault of World.Broken.

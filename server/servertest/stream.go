@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/platform/urlpath"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // Listener is an open stream, over a real connection.

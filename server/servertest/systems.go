@@ -5,8 +5,8 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/notify/channel"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 	"gongzhi/server/systems"
 )
 

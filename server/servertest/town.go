@@ -6,11 +6,11 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
+	"gongzhi/internal/store/stores"
+	"gongzhi/internal/store/storetest"
 	"gongzhi/server/auth"
-	"gongzhi/store/stores"
-	"gongzhi/store/storetest"
 )
 
 // This file has the "town": the sample units and user accounts that every test's World starts with.

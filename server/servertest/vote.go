@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"gongzhi/internal/apiclient"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // RollFile is a roll of two owners.

@@ -25,11 +25,11 @@ import (
 	"gongzhi/internal/apiclient"
 	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/platform/urlpath"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/store"
+	"gongzhi/internal/store/stores"
+	"gongzhi/internal/store/storetest"
 	"gongzhi/server/rest"
-	"gongzhi/store"
-	"gongzhi/store/stores"
-	"gongzhi/store/storetest"
 )
 
 // Password is the password of every account.

@@ -12,9 +12,9 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/events"
 	"gongzhi/internal/platform/webhook"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 	"gongzhi/server/rest"
 )
 

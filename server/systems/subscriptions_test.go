@@ -15,11 +15,11 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/events"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
+	"gongzhi/internal/store/storetest"
 	"gongzhi/server/servertest"
 	"gongzhi/server/systems"
-	"gongzhi/store/storetest"
 )
 
 // subscriber is the hotline with a local receiver, to which it has subscribed.

@@ -4,8 +4,8 @@ import (
 	"time"
 
 	"gongzhi/internal/events"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
 

@@ -10,11 +10,11 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"gongzhi/internal/access"
-	"gongzhi/internal/domain/staff"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
+	"gongzhi/internal/slicex"
+	"gongzhi/internal/staff"
 	"gongzhi/internal/workplace"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
 	"gongzhi/server/rest"
 )
 

@@ -8,8 +8,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/domain/staff"
 	"gongzhi/internal/record"
+	"gongzhi/internal/staff"
 	"gongzhi/internal/workplace"
 	"gongzhi/server/admin"
 	"gongzhi/server/servertest"

@@ -7,11 +7,11 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/domain/vacancy"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/catalog"
+	"gongzhi/internal/purchases/small"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/catalog"
-	"gongzhi/procedure/purchase/small"
+	"gongzhi/internal/staff/vacancy"
 	"gongzhi/server/admin"
 	"gongzhi/server/caseapi"
 	"gongzhi/server/servertest"

@@ -4,9 +4,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	"gongzhi/features/purchases/contracts"
-	"gongzhi/features/purchases/purchasestest"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/purchases/contracts"
+	"gongzhi/internal/purchases/purchasestest"
 	"gongzhi/rules"
 	"gongzhi/server/servertest"
 )

@@ -5,8 +5,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/features/elections/electionstest"
-	"gongzhi/features/elections/electorate"
+	"gongzhi/internal/elections/electionstest"
+	"gongzhi/internal/elections/electorate"
 	"gongzhi/server/servertest"
 )
 

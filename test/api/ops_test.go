@@ -10,10 +10,10 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/app"
+	"gongzhi/internal/app"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/platform/urlpath"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 	"gongzhi/server/servertest"
 )
 

@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/access/partial"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 	"gongzhi/server/admin"
 	"gongzhi/server/servertest"
 	"gongzhi/test/filetest"

@@ -7,8 +7,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/features/polls/pollstest"
 	"gongzhi/internal/access/policy"
+	"gongzhi/internal/polls/pollstest"
 	"gongzhi/server/servertest"
 )
 

@@ -10,7 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/store/storetest"
+	"gongzhi/internal/store/storetest"
 )
 
 // auditedReads show lists of people or files that are not public. Like every export of a workbook, they are refused if

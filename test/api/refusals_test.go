@@ -10,15 +10,15 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/features/elections/electorate"
-	"gongzhi/features/purchases/bidding"
-	"gongzhi/features/purchases/contracts"
-	"gongzhi/features/purchases/purchasestest"
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/elections/electorate"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/purchases"
+	"gongzhi/internal/purchases/bidding"
+	"gongzhi/internal/purchases/contracts"
+	"gongzhi/internal/purchases/purchasestest"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/server/admin"
 	"gongzhi/server/rest"
 	"gongzhi/server/servertest"
@@ -148,8 +148,8 @@ func TestContractsThatAreNotTaken(t *testing.T) {
 	r = register(map[string]any{"communities": []string{"01\n01"}})
 	require.Contains(t, r.Body.String(), "communities[0]", "two lines where one belongs, inside a list")
 
-	purchasestest.Hook(w, w.Kind.Kind, func(h *purchasing.Hooks) {
-		h.SignedContract = func(context.Context, string) (*purchasing.SignedContract, error) { return nil, nil }
+	purchasestest.Hook(w, w.Kind.Kind, func(h *purchases.Hooks) {
+		h.SignedContract = func(context.Context, string) (*purchases.SignedContract, error) { return nil, nil }
 	})
 	w.CopyToStreet()
 	require.Contains(t,

@@ -8,9 +8,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/app"
-	"gongzhi/features/polls/pollstest"
+	"gongzhi/internal/app"
 	"gongzhi/internal/platform/urlpath"
+	"gongzhi/internal/polls/pollstest"
 	"gongzhi/server/rest"
 	"gongzhi/server/servertest"
 	"gongzhi/test/filetest"

@@ -4,7 +4,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/cases/caseforms"
-	"gongzhi/internal/domain/document"
+	"gongzhi/internal/document"
 	"gongzhi/internal/record"
 	"gongzhi/server/servertest"
 )

@@ -11,16 +11,16 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	"gongzhi/features/elections/electionstest"
-	"gongzhi/features/polls/ballot"
-	"gongzhi/features/polls/pollstest"
-	"gongzhi/features/purchases/purchasestest"
-	"gongzhi/internal/domain/staff"
+	"gongzhi/internal/elections/electionstest"
 	"gongzhi/internal/platform/idempotency"
+	"gongzhi/internal/polls"
+	"gongzhi/internal/polls/ballot"
+	"gongzhi/internal/polls/pollstest"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/purchases/purchasestest"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/consent/polling"
-	"gongzhi/procedure/flow"
+	"gongzhi/internal/staff"
 	"gongzhi/server/residents"
 	"gongzhi/server/servertest"
 	"gongzhi/server/servertest/votetest"
@@ -452,9 +452,9 @@ func pollSamples() map[string]sample {
 	withPlan := func(t *testing.T) *pollstest.Voting {
 		v := pollstest.VoteWorld(t)
 		v.Uploads("plan", "image/jpeg", "director")
-		notice := procedure.Posted{Notice: servertest.PollNumber + ".n1", Title: "表决公告", What: polling.NoticeVote}
+		notice := procedure.Posted{Notice: servertest.PollNumber + ".n1", Title: "表决公告", What: polls.NoticeVote}
 		v.Record(servertest.PollNumber, procedure.NoticePosted,
-			notice.WithFacts(polling.Enclosed{Files: []string{"plan"}}))
+			notice.WithFacts(polls.Enclosed{Files: []string{"plan"}}))
 		return v
 	}
 

@@ -1,7 +1,7 @@
 package api
 
 import (
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 	"gongzhi/server/servertest"
 )
 

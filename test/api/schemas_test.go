@@ -15,10 +15,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/catalog"
+	"gongzhi/internal/procedure/flow"
 	"gongzhi/internal/sampleform"
-	"gongzhi/procedure"
-	"gongzhi/procedure/catalog"
-	"gongzhi/procedure/flow"
 )
 
 // publishedProcedures returns the built-in procedures, and the templates as the demo's district publishes them.

@@ -8,9 +8,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/catalog"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/catalog"
 	"gongzhi/server/admin"
 	"gongzhi/server/auth"
 	"gongzhi/server/caseapi"

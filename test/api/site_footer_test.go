@@ -6,8 +6,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/domain/siteinfo"
 	"gongzhi/internal/record"
+	"gongzhi/internal/siteinfo"
 	"gongzhi/server"
 	"gongzhi/server/rest"
 	"gongzhi/server/servertest"

@@ -9,12 +9,12 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/features/elections/electionstest"
-	"gongzhi/features/polls/ballot"
-	"gongzhi/features/polls/pollstest"
 	"gongzhi/internal/access"
+	"gongzhi/internal/elections/electionstest"
+	"gongzhi/internal/polls/ballot"
+	"gongzhi/internal/polls/pollstest"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 	"gongzhi/server/admin"
 	"gongzhi/server/definitions"
 	"gongzhi/server/servertest"

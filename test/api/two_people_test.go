@@ -8,12 +8,12 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/features/elections/electionstest"
-	"gongzhi/features/polls/pollstest"
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/elections/electionstest"
+	"gongzhi/internal/polls/pollstest"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 	"gongzhi/server/admin"
 	"gongzhi/server/opsapi"
 	"gongzhi/server/servertest"

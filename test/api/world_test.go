@@ -5,10 +5,10 @@ package api
 import (
 	"testing"
 
-	"gongzhi/features/admissions/admissionstest"
-	"gongzhi/features/elections/electionstest"
-	"gongzhi/features/polls/pollstest"
-	"gongzhi/features/purchases/purchasestest"
+	"gongzhi/internal/admissions/admissionstest"
+	"gongzhi/internal/elections/electionstest"
+	"gongzhi/internal/polls/pollstest"
+	"gongzhi/internal/purchases/purchasestest"
 	"gongzhi/server/servertest"
 )
 

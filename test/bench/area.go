@@ -6,11 +6,11 @@ import (
 	"math/rand/v2"
 	"strings"
 
-	"gongzhi/app/demo"
+	"gongzhi/internal/app/demo"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
+	"gongzhi/internal/store/stores"
 	"gongzhi/server/auth"
-	"gongzhi/store/stores"
 )
 
 // area is one district with the posts that act in its cases.

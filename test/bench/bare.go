@@ -13,7 +13,7 @@ import (
 	sdkworker "go.temporal.io/sdk/worker"
 	"go.temporal.io/sdk/workflow"
 
-	"gongzhi/app"
+	"gongzhi/internal/app"
 )
 
 // bareQueue is the task queue of the bare workflows.

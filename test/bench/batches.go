@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"gongzhi/internal/ops"
+	"gongzhi/internal/store/stores"
 	"gongzhi/server/opsapi"
-	"gongzhi/store/stores"
 )
 
 // maxRehearsal is how long somebody may wait to read what would happen to as many cases as a batch may have.

@@ -13,8 +13,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/features/polls/ballot"
-	pollstore "gongzhi/features/polls/store"
+	"gongzhi/internal/polls/ballot"
+	pollstore "gongzhi/internal/polls/store"
 	"gongzhi/internal/record"
 )
 

@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	admissionapi "gongzhi/features/admissions/api"
-	"gongzhi/procedure"
-	"gongzhi/procedure/admission"
+	"gongzhi/internal/admissions/admission"
+	"gongzhi/internal/procedure"
+	"gongzhi/server/admissions"
 )
 
 // burdenLedger measures the burden ledger (减负台账) of a full year beside the performance report (效能报表).
@@ -129,7 +129,7 @@ func (p *place) readFirstLedger(ctx context.Context, base, login, path string, a
 	}
 	defer u.close()
 
-	var view admissionapi.BurdenView
+	var view admissions.BurdenView
 	began := time.Now()
 	if err := u.Get(ctx, path, &view); err != nil {
 		return err

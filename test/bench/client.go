@@ -8,12 +8,12 @@ import (
 	"net/url"
 	"time"
 
-	"gongzhi/app/demo"
 	"gongzhi/internal/apiclient"
+	"gongzhi/internal/app/demo"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/catalog"
 	"gongzhi/internal/record"
 	"gongzhi/internal/sampleform"
-	"gongzhi/procedure"
-	"gongzhi/procedure/catalog"
 )
 
 // user is a client with a connection of its own, as a browser has one.

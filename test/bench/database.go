@@ -12,9 +12,9 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
-	"gongzhi/procedure/catalog"
-	"gongzhi/store"
-	"gongzhi/store/stores"
+	"gongzhi/internal/procedure/catalog"
+	"gongzhi/internal/store"
+	"gongzhi/internal/store/stores"
 )
 
 // place is a fresh database with the units and people of 星梧区, and a folder beside it.

@@ -13,9 +13,9 @@ import (
 	"sync"
 	"time"
 
-	"gongzhi/features/polls/ballot"
-	"gongzhi/procedure/refusal"
-	"gongzhi/store/stores"
+	"gongzhi/internal/admissions/refusal"
+	"gongzhi/internal/polls/ballot"
+	"gongzhi/internal/store/stores"
 )
 
 // The targets of a district at work.

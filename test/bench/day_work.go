@@ -15,14 +15,14 @@ import (
 	"sync"
 	"time"
 
-	"gongzhi/app/demo"
 	"gongzhi/calendar"
+	"gongzhi/internal/admissions/admission"
+	"gongzhi/internal/admissions/refusal"
 	"gongzhi/internal/apiclient"
+	"gongzhi/internal/app/demo"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/sampleform"
-	"gongzhi/procedure"
-	"gongzhi/procedure/admission"
-	"gongzhi/procedure/refusal"
 	"gongzhi/server/auth"
 )
 

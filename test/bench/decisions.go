@@ -13,10 +13,10 @@ import (
 	"time"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/admissions/refusal"
+	"gongzhi/internal/admissions/revision"
 	"gongzhi/internal/record"
 	"gongzhi/internal/sampleform"
-	"gongzhi/procedure/refusal"
-	"gongzhi/procedure/revision"
 )
 
 // leastThroughput is the target of decisions on PostgreSQL, against the floor behind a bare request.

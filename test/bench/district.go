@@ -8,8 +8,8 @@ import (
 	"strconv"
 	"time"
 
-	"gongzhi/procedure/consent"
-	"gongzhi/store/stores"
+	"gongzhi/internal/polls/consent"
+	"gongzhi/internal/store/stores"
 )
 
 // The targets, at the 95th percentile.

@@ -8,17 +8,17 @@ import (
 	"strings"
 	"time"
 
-	"gongzhi/app/demo"
+	"gongzhi/internal/admissions/admission"
+	"gongzhi/internal/admissions/refusal"
+	"gongzhi/internal/app/demo"
+	"gongzhi/internal/elections/election"
 	"gongzhi/internal/notify"
+	"gongzhi/internal/polls/consent"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/purchases/purchase"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/admission"
-	"gongzhi/procedure/consent"
-	"gongzhi/procedure/election"
-	"gongzhi/procedure/purchase"
-	"gongzhi/procedure/refusal"
+	"gongzhi/internal/store/stores"
 	"gongzhi/server/auth"
-	"gongzhi/store/stores"
 )
 
 // The shape of a real district.

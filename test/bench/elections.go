@@ -9,13 +9,13 @@ import (
 	"strings"
 	"time"
 
-	"gongzhi/app/demo"
 	"gongzhi/calendar"
+	"gongzhi/internal/app/demo"
+	"gongzhi/internal/elections/election"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/election"
+	"gongzhi/internal/store/stores"
 	"gongzhi/rules"
-	"gongzhi/store/stores"
 )
 
 // maxElections is what the board of elections may take with as many communities as a district has.

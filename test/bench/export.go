@@ -12,9 +12,9 @@ import (
 	"github.com/xuri/excelize/v2"
 
 	"gongzhi/internal/apiclient"
-	"gongzhi/procedure"
-	"gongzhi/procedure/purchase/purchasing"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/purchases"
+	"gongzhi/internal/slicex"
 )
 
 // The targets of an export with fields.
@@ -41,7 +41,7 @@ func ledgers() []ledger {
 		{
 			title:     "small purchases",
 			login:     "audit.dou",
-			kind:      purchasing.Small,
+			kind:      purchases.Small,
 			filers:    func(a *area) []procedure.Holder { return a.streets },
 			invent:    (*script).inventSmallPurchase,
 			corrected: "为民服务经费",

@@ -8,9 +8,9 @@ import (
 	"strings"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/purchases/small"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/purchase/small"
 	"gongzhi/rules"
 )
 

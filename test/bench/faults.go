@@ -12,14 +12,14 @@ import (
 
 	"go.temporal.io/sdk/client"
 
-	"gongzhi/app/demo"
 	"gongzhi/calendar"
+	"gongzhi/internal/admissions/refusal"
+	"gongzhi/internal/app/demo"
 	"gongzhi/internal/engine"
 	"gongzhi/internal/ops"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/sampleform"
-	"gongzhi/procedure"
-	"gongzhi/procedure/refusal"
 	"gongzhi/server/opsapi"
 )
 

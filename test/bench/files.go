@@ -16,9 +16,9 @@ import (
 	"path/filepath"
 	"strconv"
 
+	"gongzhi/internal/admissions/admission"
 	"gongzhi/internal/apiclient"
 	"gongzhi/internal/sampleform"
-	"gongzhi/procedure/admission"
 )
 
 const (

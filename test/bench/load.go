@@ -16,10 +16,10 @@ import (
 	_ "github.com/jackc/pgx/v5/stdlib" // the driver «pgx»
 
 	"gongzhi/calendar"
+	"gongzhi/internal/admissions/admission"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/admission"
-	"gongzhi/store/stores"
+	"gongzhi/internal/store/stores"
 )
 
 // loader fills a database with very many cases. What was filed is inserted many at once, as StartCase would have left

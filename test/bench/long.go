@@ -15,14 +15,14 @@ import (
 	"sync"
 	"time"
 
-	"gongzhi/app"
-	"gongzhi/app/installation/config"
-	"gongzhi/app/maintenance/repair"
 	"gongzhi/calendar"
 	"gongzhi/internal/apiclient"
+	"gongzhi/internal/app"
+	"gongzhi/internal/app/installation/config"
+	"gongzhi/internal/app/maintenance/repair"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/store/stores"
+	"gongzhi/internal/store/stores"
 )
 
 // maxRebuild is how long a rebuild may take, until the new run waits for its next command.

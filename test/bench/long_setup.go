@@ -19,13 +19,13 @@ import (
 	"go.temporal.io/sdk/client"
 	sdklog "go.temporal.io/sdk/log"
 
-	"gongzhi/app/demo"
-	"gongzhi/app/installation/config"
 	"gongzhi/internal/apiclient"
+	"gongzhi/internal/app/demo"
+	"gongzhi/internal/app/installation/config"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
-	"gongzhi/store/stores"
+	"gongzhi/internal/store/stores"
 )
 
 //go:embed long.yaml

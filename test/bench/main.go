@@ -23,7 +23,7 @@ import (
 	"syscall"
 	"time"
 
-	"gongzhi/app"
+	"gongzhi/internal/app"
 )
 
 // options are the command line.

@@ -12,8 +12,8 @@ import (
 
 	"gongzhi/internal/apiclient"
 	"gongzhi/internal/embedded"
-	"gongzhi/procedure/slicex"
-	"gongzhi/store/stores"
+	"gongzhi/internal/slicex"
+	"gongzhi/internal/store/stores"
 )
 
 // requestsInRound is how often each server answers each page in a round.

@@ -11,7 +11,7 @@ import (
 
 	"gongzhi/internal/apiclient"
 	"gongzhi/internal/record"
-	"gongzhi/store/stores"
+	"gongzhi/internal/store/stores"
 )
 
 // maxPage is what a page of the console may take.

@@ -6,9 +6,9 @@ import (
 	"net/url"
 	"time"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/store/stores"
+	"gongzhi/internal/store/stores"
 )
 
 // maxFound is what finding a person among accounts may take.

@@ -10,16 +10,16 @@ import (
 	"strconv"
 	"time"
 
-	"gongzhi/app/demo"
-	"gongzhi/features/elections/electorate"
-	"gongzhi/features/polls/ballot"
 	"gongzhi/internal/apiclient"
-	"gongzhi/internal/domain/table"
+	"gongzhi/internal/app/demo"
+	"gongzhi/internal/elections/election"
+	"gongzhi/internal/elections/electorate"
+	"gongzhi/internal/polls/ballot"
+	"gongzhi/internal/polls/consent"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/sampleform"
-	"gongzhi/procedure"
-	"gongzhi/procedure/consent"
-	"gongzhi/procedure/election"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
+	"gongzhi/internal/spreadsheet"
 	"gongzhi/rules"
 )
 
@@ -257,7 +257,7 @@ func (v preview) file() ([]byte, error) {
 		cells := slicex.Map(rows, func(row []string) []any {
 			return slicex.Map(row, func(text string) any { return text })
 		})
-		return table.Workbook("名册", []table.Sheet{{Name: "名册", Heads: cells[0], Rows: cells[1:]}})
+		return spreadsheet.Workbook("名册", []spreadsheet.Sheet{{Name: "名册", Heads: cells[0], Rows: cells[1:]}})
 	}
 
 	var file bytes.Buffer

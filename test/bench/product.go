@@ -15,13 +15,13 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
-	"gongzhi/app"
-	"gongzhi/app/demo"
-	"gongzhi/app/installation/config"
+	"gongzhi/internal/app"
+	"gongzhi/internal/app/demo"
+	"gongzhi/internal/app/installation/config"
 	"gongzhi/internal/embedded"
+	"gongzhi/internal/store"
+	"gongzhi/internal/store/stores"
 	"gongzhi/server/auth"
-	"gongzhi/store"
-	"gongzhi/store/stores"
 	"gongzhi/test/pgtest"
 )
 

@@ -9,12 +9,12 @@ import (
 	"slices"
 	"time"
 
-	"gongzhi/app/demo"
 	"gongzhi/calendar"
 	"gongzhi/internal/apiclient"
+	"gongzhi/internal/app/demo"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // repeatingKinds are the messages about something that has been asked for already.

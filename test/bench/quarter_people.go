@@ -8,18 +8,18 @@ import (
 	"maps"
 	"slices"
 
-	"gongzhi/app/demo"
 	"gongzhi/calendar"
-	"gongzhi/features/polls/ballot"
+	"gongzhi/internal/admissions/admission"
+	"gongzhi/internal/app/demo"
+	"gongzhi/internal/polls/ballot"
+	"gongzhi/internal/polls/consent"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/purchases"
+	"gongzhi/internal/purchases/purchase"
+	"gongzhi/internal/purchases/small"
 	"gongzhi/internal/record"
 	"gongzhi/internal/sampleform"
-	"gongzhi/procedure"
-	"gongzhi/procedure/admission"
-	"gongzhi/procedure/consent"
-	"gongzhi/procedure/purchase"
-	"gongzhi/procedure/purchase/purchasing"
-	"gongzhi/procedure/purchase/small"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 	"gongzhi/rules"
 )
 
@@ -133,7 +133,7 @@ func (q *quarterRun) fieldsFor(m *matter, t record.Task) map[string]any {
 		scoring := purchase.ScoringRules{
 			Weight:    20,
 			Deduction: 10,
-			Criteria: []purchasing.Criterion{
+			Criteria: []purchases.Criterion{
 				{Name: "服务方案", Most: 50, Standard: "送餐、助浴、回访、应急都完整具体的得 50 分，缺一个方面扣 12 分"},
 				{Name: "同类业绩", Most: 30, Objective: true, Standard: "近三年每完成一个同类项目得 10 分，最多 30 分"},
 			},

@@ -4,13 +4,13 @@ import (
 	"context"
 
 	"gongzhi/calendar"
-	"gongzhi/features/purchases/contracts"
+	"gongzhi/internal/admissions/admission"
+	"gongzhi/internal/polls/consent"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/purchases/contracts"
+	"gongzhi/internal/purchases/purchase"
+	"gongzhi/internal/purchases/small"
 	"gongzhi/internal/sampleform"
-	"gongzhi/procedure"
-	"gongzhi/procedure/admission"
-	"gongzhi/procedure/consent"
-	"gongzhi/procedure/purchase"
-	"gongzhi/procedure/purchase/small"
 	"gongzhi/rules"
 )
 

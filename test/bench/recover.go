@@ -10,9 +10,9 @@ import (
 	"strings"
 	"time"
 
+	"gongzhi/internal/admissions/admission"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/sampleform"
-	"gongzhi/procedure"
-	"gongzhi/procedure/admission"
 )
 
 // recovery measures gongzhi recover on a folder that has lost the engine's data.

@@ -15,7 +15,7 @@ import (
 	sdkworker "go.temporal.io/sdk/worker"
 	"go.temporal.io/sdk/workflow"
 
-	"gongzhi/app"
+	"gongzhi/internal/app"
 )
 
 // remindBare measures the floor of the figure reminders: the engine and a worker of bare workflows,

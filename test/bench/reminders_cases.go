@@ -7,11 +7,11 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/domain/awaited"
+	"gongzhi/internal/admissions/admission"
+	"gongzhi/internal/cases/awaited"
 	"gongzhi/internal/notify"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/admission"
 )
 
 // remindCases measures the product's side of the figure reminders.

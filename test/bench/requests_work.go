@@ -7,11 +7,11 @@ import (
 	"fmt"
 	"net/http"
 
-	"gongzhi/features/polls/ballot"
+	"gongzhi/internal/admissions/refusal"
 	"gongzhi/internal/apiclient"
-	"gongzhi/procedure"
-	"gongzhi/procedure/refusal"
-	"gongzhi/store/stores"
+	"gongzhi/internal/polls/ballot"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/store/stores"
 )
 
 // decisions prepares the tasks of the figure decisions. Each is timed until its answer is recorded.

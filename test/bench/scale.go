@@ -14,7 +14,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
-	"gongzhi/app/installation/config"
+	"gongzhi/internal/app/installation/config"
 	"gongzhi/internal/embedded"
 )
 

@@ -7,12 +7,12 @@ import (
 	"time"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/admissions/admission"
+	"gongzhi/internal/admissions/refusal"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/catalog"
 	"gongzhi/internal/record"
 	"gongzhi/internal/sampleform"
-	"gongzhi/procedure"
-	"gongzhi/procedure/admission"
-	"gongzhi/procedure/catalog"
-	"gongzhi/procedure/refusal"
 	"gongzhi/rules"
 )
 

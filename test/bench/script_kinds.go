@@ -4,12 +4,12 @@ import (
 	"slices"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/elections/election"
+	"gongzhi/internal/polls/consent"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/catalog"
+	"gongzhi/internal/purchases/purchase"
 	"gongzhi/internal/sampleform"
-	"gongzhi/procedure"
-	"gongzhi/procedure/catalog"
-	"gongzhi/procedure/consent"
-	"gongzhi/procedure/election"
-	"gongzhi/procedure/purchase"
 	"gongzhi/rules"
 )
 

@@ -6,12 +6,12 @@ import (
 	"slices"
 	"time"
 
-	"gongzhi/app/demo"
+	"gongzhi/internal/admissions/admission"
+	"gongzhi/internal/admissions/refusal"
+	"gongzhi/internal/app/demo"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/admission"
-	"gongzhi/procedure/refusal"
-	"gongzhi/store/stores"
+	"gongzhi/internal/store/stores"
 )
 
 // eventsEach is the average number of events of a case.

@@ -3,8 +3,8 @@ package main
 import (
 	"math/rand/v2"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/admission"
+	"gongzhi/internal/admissions/admission"
+	"gongzhi/internal/procedure"
 )
 
 // fate is what has become of an invented case behind the operators' pages. An application gets the clocks and the tasks

@@ -12,11 +12,11 @@ import (
 	"go.temporal.io/sdk/client"
 	sdklog "go.temporal.io/sdk/log"
 
-	"gongzhi/app/installation/codec"
+	"gongzhi/internal/admissions/admission"
+	"gongzhi/internal/app/installation/codec"
 	"gongzhi/internal/engine"
-	"gongzhi/procedure"
-	"gongzhi/procedure/admission"
-	"gongzhi/store/stores"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/store/stores"
 )
 
 // starter starts cases of 社区工作准入 as the API does, without the API in front: what is filed is stored, sent to the

@@ -11,10 +11,10 @@ import (
 	enumspb "go.temporal.io/api/enums/v1"
 	"go.temporal.io/sdk/client"
 
+	"gongzhi/internal/admissions/refusal"
+	"gongzhi/internal/admissions/revision"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/sampleform"
-	"gongzhi/procedure"
-	"gongzhi/procedure/refusal"
-	"gongzhi/procedure/revision"
 )
 
 // maxEvents is what one human step may cost in the engine's history.

@@ -9,7 +9,7 @@ import (
 	"gongzhi/internal/notify"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
-	"gongzhi/store/stores"
+	"gongzhi/internal/store/stores"
 )
 
 // What is required over 100,000 open cases.

@@ -9,7 +9,7 @@ import (
 	"go.temporal.io/sdk/client"
 	sdklog "go.temporal.io/sdk/log"
 
-	"gongzhi/app/installation/config"
+	"gongzhi/internal/app/installation/config"
 	"gongzhi/worker"
 )
 

@@ -17,7 +17,7 @@ import (
 
 	"gongzhi/internal/embedded"
 	"gongzhi/internal/engine"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // The workflows of invented cases: nothing ever happens in them. They are on a queue of their own and begin in ten

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"time"
 
-	"gongzhi/app/demo"
 	"gongzhi/calendar"
+	"gongzhi/internal/app/demo"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
 	"gongzhi/server/opsapi"

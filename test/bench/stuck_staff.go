@@ -7,9 +7,9 @@ import (
 	"strconv"
 	"time"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/store/jsonlike"
+	"gongzhi/internal/store/jsonlike"
 )
 
 const (

@@ -11,8 +11,8 @@ import (
 
 	"gongzhi/internal/apiclient"
 	"gongzhi/internal/ops"
+	"gongzhi/internal/store/stores"
 	"gongzhi/server/opsapi"
-	"gongzhi/store/stores"
 )
 
 // sweepsEach is how often a sweep is measured.

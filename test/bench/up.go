@@ -18,8 +18,8 @@ import (
 	"syscall"
 	"time"
 
+	"gongzhi/internal/admissions/admission"
 	"gongzhi/internal/sampleform"
-	"gongzhi/procedure/admission"
 )
 
 // What is required of gongzhi up.

@@ -6,12 +6,12 @@ import (
 	"fmt"
 	"time"
 
-	"gongzhi/features/elections/electorate"
-	electionstore "gongzhi/features/elections/store"
+	"gongzhi/internal/elections/election"
+	"gongzhi/internal/elections/electorate"
+	electionstore "gongzhi/internal/elections/store"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/election"
-	"gongzhi/store/stores"
+	"gongzhi/internal/store/stores"
 )
 
 // maxCards is what the voter cards of the largest roll may take.

@@ -7,12 +7,12 @@ import (
 	"strconv"
 	"time"
 
-	"gongzhi/app/demo"
-	"gongzhi/features/polls/ballot"
-	pollstore "gongzhi/features/polls/store"
-	"gongzhi/procedure/refusal"
+	"gongzhi/internal/admissions/refusal"
+	"gongzhi/internal/app/demo"
+	"gongzhi/internal/polls/ballot"
+	pollstore "gongzhi/internal/polls/store"
+	"gongzhi/internal/store/stores"
 	"gongzhi/rules"
-	"gongzhi/store/stores"
 )
 
 // voteClients is how many people cast at the same time, and how many connections the bare side has.

@@ -14,10 +14,10 @@ import (
 	"strings"
 	"time"
 
-	"gongzhi/features/polls/ballot"
+	"gongzhi/internal/polls/ballot"
+	"gongzhi/internal/store"
+	"gongzhi/internal/store/stores"
 	"gongzhi/rules"
-	"gongzhi/store"
-	"gongzhi/store/stores"
 	"gongzhi/test/pgtest"
 )
 

@@ -6,8 +6,8 @@ import (
 	"fmt"
 	"strconv"
 
-	"gongzhi/features/polls/ballot"
-	"gongzhi/store/stores"
+	"gongzhi/internal/polls/ballot"
+	"gongzhi/internal/store/stores"
 )
 
 // leastBallots is what is required of the ratio.

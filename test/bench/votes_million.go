@@ -16,9 +16,9 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
-	"gongzhi/features/polls/ballot"
-	pollstore "gongzhi/features/polls/store"
-	"gongzhi/store/stores"
+	"gongzhi/internal/polls/ballot"
+	pollstore "gongzhi/internal/polls/store"
+	"gongzhi/internal/store/stores"
 	"gongzhi/verify"
 )
 

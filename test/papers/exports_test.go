@@ -12,21 +12,21 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/domain/payments"
-	"gongzhi/internal/domain/table"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/payments"
+	"gongzhi/internal/slicex"
+	"gongzhi/internal/spreadsheet"
 	paymentsapi "gongzhi/server/payments"
 )
 
 // sheetsOfManyWidths returns sheets of narrow and of wide columns, which grow from less than one page to several.
 // Some exports get their columns from a district's data, so no list of real exports would be complete.
-func sheetsOfManyWidths() (sheets []table.Sheet) {
+func sheetsOfManyWidths() (sheets []spreadsheet.Sheet) {
 	for _, width := range []int{10, 18, 30, 60} {
 		for total := 120; total <= 480; total += 60 {
 			columns := total / width
 			row := slices.Repeat([]any{"听雨花园外墙保温改造"}, columns)
 			row[0] = "甲"
-			sheets = append(sheets, table.Sheet{
+			sheets = append(sheets, spreadsheet.Sheet{
 				Name:  fmt.Sprintf("%d×%d", columns, width),
 				Texts: slices.Repeat([]float64{float64(width)}, columns),
 				Heads: slices.Repeat([]any{"栏目"}, columns),
@@ -39,7 +39,7 @@ func sheetsOfManyWidths() (sheets []table.Sheet) {
 
 func TestDrillPapersOfWideExports(t *testing.T) {
 	const leastPoints = 6.5
-	content, err := table.Workbook("列表", sheetsOfManyWidths())
+	content, err := spreadsheet.Workbook("列表", sheetsOfManyWidths())
 	require.NoError(t, err)
 
 	dir := t.ArtifactDir()
@@ -64,7 +64,7 @@ func TestDrillPapersOfPayments(t *testing.T) {
 	row := payments.Row{Payee: formula, Account: account, Fen: 1234567_89, State: payments.Paid, Voucher: "0012"}
 	row.Day = calendar.Date{Year: 2026, Month: 9, Day: 21}
 	sheets := paymentsapi.Sheets([]paymentsapi.ListedPayment{{Row: row}}, payments.Paid, "")
-	content, err := table.Workbook("付款明细表", sheets, paymentsapi.DateHeads()...)
+	content, err := spreadsheet.Workbook("付款明细表", sheets, paymentsapi.DateHeads()...)
 	require.NoError(t, err)
 
 	dir := t.ArtifactDir()

@@ -9,7 +9,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"gongzhi/internal/domain/document"
+	"gongzhi/internal/document"
 )
 
 // These match printed lines, which have no spaces.

@@ -14,7 +14,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/domain/document"
+	"gongzhi/internal/document"
 )
 
 // A printer prints files to PDF in the folder dir, and returns the pages of each.

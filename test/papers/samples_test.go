@@ -18,16 +18,16 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	admissionpapers "gongzhi/features/admissions/papers"
-	"gongzhi/features/elections/complaints"
-	electionpapers "gongzhi/features/elections/papers"
-	pollapi "gongzhi/features/polls/api"
-	purchasepapers "gongzhi/features/purchases/papers"
-	"gongzhi/features/purchases/smallpapers"
+	admissionpapers "gongzhi/internal/admissions/papers"
 	"gongzhi/internal/cases/caseforms"
-	"gongzhi/internal/domain/document"
-	"gongzhi/internal/domain/document/docx"
-	"gongzhi/internal/domain/noticedoc"
+	"gongzhi/internal/document"
+	"gongzhi/internal/document/docx"
+	"gongzhi/internal/document/noticedoc"
+	"gongzhi/internal/elections/complaints"
+	electionpapers "gongzhi/internal/elections/papers"
+	purchasepapers "gongzhi/internal/purchases/papers"
+	"gongzhi/internal/purchases/smallpapers"
+	"gongzhi/server/polls"
 	"gongzhi/server/reporting"
 )
 
@@ -56,7 +56,7 @@ func builtinKinds() []document.Kind {
 		electionpapers.Kinds(electionpapers.Source{}),
 		purchasepapers.Source{}.Kinds(),
 		smallpapers.Kinds(nil),
-		pollapi.New(pollapi.Deps{}).Module().Documents,
+		polls.New(polls.Deps{}).Module().Documents,
 	)
 }
 
@@ -84,7 +84,7 @@ func TestDrillPapersIncludeEveryTemplate(t *testing.T) {
 	for _, folder := range []string{"app", "features", "internal", "procedure", "server"} {
 		require.NoError(t, fs.WalkDir(source, folder, check))
 	}
-	const frame = "internal/domain/document/redhead.txt" // printed around each RedHeadText
+	const frame = "internal/document/redhead.txt" // printed around each RedHeadText
 	require.Equal(t, []string{frame}, missing, "add the kinds of the other templates to builtinKinds")
 }
 

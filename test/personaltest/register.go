@@ -1,4 +1,4 @@
-// Package personaltest reads the inventory of personal data, internal/domain/personal/register.json, for the tests that
+// Package personaltest reads the inventory of personal data, internal/personal/register.json, for the tests that
 // compare it with the schema and write it into the handbook.
 package personaltest
 

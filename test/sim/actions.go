@@ -6,9 +6,9 @@ import (
 	"slices"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/purchases"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/workflows/background"
 )
 
@@ -149,8 +149,8 @@ func (c *Case) remedy() bool {
 
 	for _, t := range c.OpenTasks() {
 		// The end of a contract blocks the other tasks, and advice that is asked for blocks its amendment.
-		if c.Stage(t.Stage).Optional && t.Stage != purchasing.TerminationStage &&
-			t.Stage != purchasing.RestatementStage && t.Added == "" && t.Owner == nil {
+		if c.Stage(t.Stage).Optional && t.Stage != purchases.TerminationStage &&
+			t.Stage != purchases.RestatementStage && t.Added == "" && t.Owner == nil {
 			continue
 		}
 

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"gongzhi/internal/cases"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // TryAnswer has somebody answer a task. It is false when nobody can, or nobody wants to.

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"gongzhi/internal/cases"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // runAudit checks the invariants of the case's model. A model follows the record in order, so it cannot judge a world

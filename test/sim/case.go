@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // Case is a case as an auditor reads it, kept up to date by World.Observe.

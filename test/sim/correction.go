@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"gongzhi/internal/cases"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // What is counted of corrections in random play.

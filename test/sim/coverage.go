@@ -5,7 +5,7 @@ import (
 	"maps"
 	"slices"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // Coverage counts how often each stage ("admission/decision") and each answer ("admission/decision/agree") was reached.

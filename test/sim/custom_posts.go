@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // definePost has the administrator create a custom post (自设岗位).

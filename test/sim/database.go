@@ -6,7 +6,7 @@ import (
 	"path/filepath"
 	"sync"
 
-	"gongzhi/store"
+	"gongzhi/internal/store"
 )
 
 // withDatabase calls use with a copy of an SQLite database, and removes the copy at once: a long run has thousands.

@@ -2,7 +2,7 @@ package sim
 
 import (
 	"gongzhi/internal/cases"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // DebtsOf returns the duties on a person's desk that withdrawn and terminated cases have left.

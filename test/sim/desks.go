@@ -5,9 +5,9 @@ import (
 	"strings"
 
 	"gongzhi/internal/cases"
-	"gongzhi/internal/domain/awaited"
+	"gongzhi/internal/cases/awaited"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 	"gongzhi/rules"
 )
 

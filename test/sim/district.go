@@ -7,8 +7,8 @@ import (
 	"slices"
 	"sync"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 	"gongzhi/server/auth"
 )
 

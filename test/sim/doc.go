@@ -50,7 +50,7 @@
 // The graph: every case moves along the edges of its graph. It may also repeat a step, take an optional one, pass
 // over one that it may skip or has done, and end early. A changed form, an amendment, a linked case's ruling, a
 // take-back, an operator's return or a migration may put it anywhere, until it is beyond where it stood. This is
-// checked when a seed or a story ends, with the product's own graph and internal/domain/casepath. The picture of a
+// checked when a seed or a story ends, with the product's own graph and internal/cases/casepath. The picture of a
 // closed case has its end and no open step.
 //
 // Reminders:

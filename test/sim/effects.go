@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"gongzhi/internal/cases"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // The rules on money, time, those affected and truth hold on every route by which a value reaches a case. They are

@@ -5,10 +5,10 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/elections/departure"
+	"gongzhi/internal/elections/election"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/election"
-	"gongzhi/procedure/election/departure"
 	"gongzhi/rules"
 )
 

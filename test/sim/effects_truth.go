@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // checkPicture holds that the picture shows a task as done only if somebody has answered it, and with the day

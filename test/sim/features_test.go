@@ -11,9 +11,9 @@ import (
 
 	"gongzhi/activities"
 	"gongzhi/internal/ops"
-	"gongzhi/procedure/catalog"
+	"gongzhi/internal/procedure/catalog"
+	"gongzhi/internal/store"
 	"gongzhi/server/caseapi"
-	"gongzhi/store"
 )
 
 // TestWithoutAFeature: a program that lacks a module does not offer its procedures. Cases of the core and of another

@@ -3,8 +3,8 @@ package sim
 import (
 	"slices"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
 )
 
 // formerStages are the stages that only earlier versions of the steps ask, as "kind/stage". The scripts of the

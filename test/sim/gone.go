@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"gongzhi/internal/cases"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // waitsForInterruption reports whether a task must wait for the street's decision on whether its case goes on.

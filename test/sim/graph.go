@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"gongzhi/internal/domain/casepath"
-	"gongzhi/procedure"
-	"gongzhi/procedure/catalog"
+	"gongzhi/internal/cases/casepath"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/catalog"
 )
 
 // checkPaths: the path of every case lies on the graph of its procedure. It draws no random number and

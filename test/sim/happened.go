@@ -6,7 +6,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // earlierDayTaken counts the answers that were recorded with an earlier day.

@@ -3,7 +3,7 @@ package sim
 import (
 	"maps"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // An operator ends a case or sends it back only with a second person: he proposes that, and a supervisor confirms it.

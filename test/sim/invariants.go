@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // checkResponse holds what is true of every request: no fault, and no command that stays pending.

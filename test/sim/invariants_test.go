@@ -8,8 +8,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // TestCommonInvariants gives each invariant a record that breaks it, beside one that just does not.

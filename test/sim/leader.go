@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"gongzhi/internal/cases"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // leader is somebody whose custom post only reads: the cases of a street, or those of the district.

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"gongzhi/internal/cases"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // mixedSeedInterval is the distance between the mixed seeds. The others stay plain, because a model's own audit ends at

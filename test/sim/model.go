@@ -2,7 +2,7 @@ package sim
 
 import (
 	"gongzhi/internal/cases"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // Model is what the simulator knows of one procedure, or of a family of definitions.

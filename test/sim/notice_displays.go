@@ -7,7 +7,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // noticeDisplays holds that notices name a long enough display, and that the case waits for its end.

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"gongzhi/internal/cases"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // postAnswer sends an answer. Now and then the applicant withdraws at the same moment: both commands pass the API's

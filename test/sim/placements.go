@@ -5,9 +5,9 @@ import (
 	"net/http"
 	"slices"
 
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
 )
 
 // AsksLeaders reports whether a stage of a definition goes to the filer's office head or superior.

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"gongzhi/internal/cases"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // formerHolder is a person who has left a post for one that only reads, with a stranger who has the same new post.

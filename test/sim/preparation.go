@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/polls/consent"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/consent"
 )
 
 // isPreparedFor tells whether a clerk may prepare for a post (docs/handbook/accounts.md). The independent posts write

@@ -7,9 +7,9 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/notify"
-	"gongzhi/procedure"
-	"gongzhi/procedure/purchase"
-	"gongzhi/procedure/purchase/grant"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/purchases/grant"
+	"gongzhi/internal/purchases/purchase"
 )
 
 // reminderAudit follows the record of a case of any procedure, and checks that each task gets exactly the reminders

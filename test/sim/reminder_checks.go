@@ -6,7 +6,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // concerns reports whether a reminder of a stage's clock must, and whether it may, be sent for a task. Nobody gets a

@@ -6,8 +6,8 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // DelayPlan says how late the people of one case are, also in a calm world. The zero value delays nothing.

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // checkTold checks who gets the clock's report of a delay. It goes to nobody who is late himself, and does not pass

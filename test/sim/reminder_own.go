@@ -6,7 +6,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // Somebody whose task arrives overdue or on its last day has until the end of the next working day (超期责任 in

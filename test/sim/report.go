@@ -8,9 +8,9 @@ import (
 	"strings"
 	"time"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/catalog"
-	"gongzhi/procedure/flow"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/catalog"
+	"gongzhi/internal/procedure/flow"
 )
 
 // Report sums up the results of many seeds.

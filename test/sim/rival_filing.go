@@ -6,7 +6,7 @@ import (
 	"net/http"
 
 	"gongzhi/internal/apiclient"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // rivalRefusals are the codes with which a procedure refuses a filing that cannot stand beside the previous one.

@@ -7,8 +7,8 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // A mixed seed has one self-interested person. He tries to raise an amount, change a payee or move a passed deadline,

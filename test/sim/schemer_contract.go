@@ -6,7 +6,7 @@ import (
 	"net/http"
 	"slices"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // schemersBook is what the self-interested person reads of a contract.

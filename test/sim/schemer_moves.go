@@ -7,8 +7,8 @@ import (
 	"slices"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // The self-interested person has a move for every write of the API on a task, a case, a payment, a contract or a

@@ -3,7 +3,7 @@ package sim
 import (
 	"slices"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // What is counted of the ways in which the self-interested person has got the rights of a post.

@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/sampleform"
-	"gongzhi/procedure"
 )
 
 // AdmissionApplication returns a valid form for temporary work.

@@ -16,7 +16,7 @@ import (
 
 	"gongzhi/internal/cases"
 	"gongzhi/internal/platform/urlpath"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // PlantedFault makes the program misbehave, from outside its HTTP handler. Requests are matched as "METHOD /path body".

@@ -1,6 +1,6 @@
 package sim
 
-import "gongzhi/internal/domain/payments"
+import "gongzhi/internal/payments"
 
 // PaymentsOf returns the payments that a case records, as a reader sees them.
 func PaymentsOf(c *Case, reader *Actor) []payments.Row {

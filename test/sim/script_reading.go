@@ -10,11 +10,11 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/cases"
-	"gongzhi/internal/domain/document/documenttest"
+	"gongzhi/internal/document/documenttest"
 	"gongzhi/internal/notify"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 	"gongzhi/server/notifyapi"
 )
 

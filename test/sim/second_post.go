@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // answerInSecondPost gives the post for which a task waits, in a street or a community, to whoever has filed or last

@@ -8,8 +8,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // TestOwnRequest gives the invariant records in which a secretary approves her request, beside some that

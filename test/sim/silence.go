@@ -6,10 +6,10 @@ import (
 	"time"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/admissions/refusal"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/refusal"
 )
 
 // silentSeedInterval is the distance between the seeds in which people stay silent.

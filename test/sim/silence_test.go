@@ -11,8 +11,8 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // silenceAtHandover brings an admission for two communities to 经费到位确认, which the first does not answer.

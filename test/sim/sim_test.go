@@ -8,8 +8,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/procedure/catalog"
-	"gongzhi/store"
+	"gongzhi/internal/procedure/catalog"
+	"gongzhi/internal/store"
 	"gongzhi/test/pgtest"
 )
 

@@ -10,7 +10,7 @@ import (
 	"strconv"
 	"strings"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // The property of corrections: a slip is caught at its entry, or its correction is refused as final, or the case ends

@@ -8,10 +8,10 @@ import (
 	"strings"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/catalog"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/catalog"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // madeCorrection is the correction of a slip, once it has taken effect.

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"gongzhi/internal/cases"
-	"gongzhi/procedure/purchase"
+	"gongzhi/internal/purchases/purchase"
 )
 
 // This file finds the notices that a correction cannot bring in line with those of the clean run.

@@ -12,9 +12,9 @@ import (
 	"sync"
 	"time"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // SlipReport sums up the slips of many seeds, and chooses the next ones. It is safe for concurrent use.

@@ -7,10 +7,10 @@ import (
 	"strings"
 
 	"gongzhi/calendar"
-	"gongzhi/features/purchases/contracts"
 	"gongzhi/internal/cases"
-	"gongzhi/procedure"
-	"gongzhi/procedure/consent"
+	"gongzhi/internal/polls/consent"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/purchases/contracts"
 )
 
 // slipRun is a replay with one slip.

@@ -11,9 +11,9 @@ import (
 
 	"gongzhi/internal/apiclient"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // The term of a Party election is mistyped in the filing, published with the candidates, and corrected just before

@@ -5,8 +5,8 @@ import (
 	"net/http"
 	"slices"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 	"gongzhi/server/admin"
 	"gongzhi/server/auth"
 )

@@ -4,7 +4,7 @@ import (
 	"net/http"
 	"slices"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // The two-person steps that one person attempts.

@@ -15,10 +15,10 @@ import (
 
 	"gongzhi/internal/apiclient"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
-	"gongzhi/store"
+	"gongzhi/internal/slicex"
+	"gongzhi/internal/store"
 )
 
 // DatabaseFile is the name of a world's SQLite database in its directory.

@@ -15,9 +15,9 @@ import (
 	"time"
 
 	"gongzhi/internal/apiclient"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // replay takes the steps of a tape again, in a world that starts from one of its snapshots.

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"gongzhi/internal/cases"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // Allows reports whether the task offers an answer to the person who is answering.

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // UnitChange renames a unit, moves it below another, or merges it into another.

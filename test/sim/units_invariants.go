@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // Quiet tells whether no timer fires during the next requests, so that whatever changes is their doing.

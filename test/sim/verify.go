@@ -4,8 +4,8 @@ import (
 	"context"
 	"strings"
 
-	"gongzhi/app"
-	"gongzhi/app/installation/config"
+	"gongzhi/internal/app"
+	"gongzhi/internal/app/installation/config"
 )
 
 // verifyResults runs the check of `gongzhi verify all` on the cases of a seed. What it names is a wrong result,

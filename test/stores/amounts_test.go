@@ -7,10 +7,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/domain/money"
+	"gongzhi/internal/payments/money"
+	"gongzhi/internal/purchases/purchase"
 	"gongzhi/internal/record"
-	"gongzhi/procedure/purchase"
-	"gongzhi/store/storetest"
+	"gongzhi/internal/store/storetest"
 )
 
 // The total covers all the cases of a filter that the reader sees, and adds no lot to its own purchase.

@@ -8,9 +8,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/store/storetest"
+	"gongzhi/internal/store/storetest"
 )
 
 func testFeedback(t *testing.T, bundle bundle) {

@@ -5,9 +5,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/store/storetest"
+	"gongzhi/internal/store/storetest"
 )
 
 // testPrivateAfterMigration files a case under a form without private fields, and answers it under one that has one.

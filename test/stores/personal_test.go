@@ -8,12 +8,12 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/features/elections/electorate"
-	"gongzhi/features/polls/ballot"
-	pollstore "gongzhi/features/polls/store"
+	"gongzhi/internal/elections/electorate"
 	"gongzhi/internal/notify"
-	"gongzhi/store"
-	"gongzhi/store/storetest"
+	"gongzhi/internal/polls/ballot"
+	pollstore "gongzhi/internal/polls/store"
+	"gongzhi/internal/store"
+	"gongzhi/internal/store/storetest"
 	"gongzhi/test/personaltest"
 )
 
@@ -28,7 +28,7 @@ var documents = map[string]reflect.Type{
 }
 
 // TestPersonalDataIsRegistered: whoever adds a column, or a field to one of these documents, says in
-// internal/domain/personal/register.json whether it is about persons.
+// internal/personal/register.json whether it is about persons.
 func TestPersonalDataIsRegistered(t *testing.T) {
 	t.Parallel()
 	url := storetest.SQLite(t)
@@ -53,7 +53,7 @@ func TestPersonalDataIsRegistered(t *testing.T) {
 
 	require.NoError(t, rows.Err())
 	slices.Sort(stored)
-	const file = "internal/domain/personal/register.json"
+	const file = "internal/personal/register.json"
 	registered := personaltest.ReadRegister(t, "../../"+file).Entries()
 	require.Empty(t, without(stored, registered), "not classified in "+file)
 	require.Empty(t, without(registered, stored), "gone, but still in "+file)

@@ -6,9 +6,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/domain/damage"
-	"gongzhi/procedure"
-	"gongzhi/store/storetest"
+	"gongzhi/internal/cases/damage"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/store/storetest"
 )
 
 // Of several filings that were checked against the same earlier cases, one is stored. Its number is kept as a digest

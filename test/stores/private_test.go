@@ -9,14 +9,14 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/domain/damage"
-	"gongzhi/internal/domain/personal"
+	"gongzhi/internal/cases/damage"
+	"gongzhi/internal/personal"
 	"gongzhi/internal/platform/seal"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/store"
-	"gongzhi/store/stores"
-	"gongzhi/store/storetest"
+	"gongzhi/internal/store"
+	"gongzhi/internal/store/stores"
+	"gongzhi/internal/store/storetest"
 )
 
 const (

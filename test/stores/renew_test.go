@@ -9,13 +9,13 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/features/purchases/committee"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/platform/seal"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/purchases/committee"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/store/rolls"
-	"gongzhi/store/storetest"
+	"gongzhi/internal/store/rolls"
+	"gongzhi/internal/store/storetest"
 )
 
 // saveSealed fills every column that is encrypted with the key ring, and returns a function that reads those

@@ -4,16 +4,16 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	pollstore "gongzhi/features/polls/store"
-	"gongzhi/store/storetest"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/features/elections/electorate"
-	"gongzhi/internal/domain/personal"
+	"gongzhi/internal/elections/electorate"
+	"gongzhi/internal/personal"
+	pollstore "gongzhi/internal/polls/store"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
+	"gongzhi/internal/store/storetest"
 )
 
 var periods = personal.Periods{Phones: 100, Names: 400}

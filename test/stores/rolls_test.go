@@ -10,15 +10,15 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/features/elections/electionstest"
-	"gongzhi/features/elections/electorate"
-	"gongzhi/features/polls/ballot"
-	"gongzhi/features/purchases/bidding"
-	"gongzhi/procedure"
-	"gongzhi/procedure/election/electing"
+	"gongzhi/internal/elections"
+	"gongzhi/internal/elections/electionstest"
+	"gongzhi/internal/elections/electorate"
+	"gongzhi/internal/polls/ballot"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/purchases/bidding"
+	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/storetest"
 	"gongzhi/rules"
-	"gongzhi/store/db"
-	"gongzhi/store/storetest"
 )
 
 // people is everything that a store says of who is on two rolls, and whom it finds.
@@ -31,7 +31,7 @@ type people struct {
 	Sheets     []ballot.Sheet
 	Electors   []electorate.Elector
 	Elected    []electorate.Elector // found by a part of their homes
-	Namesakes  []electing.RollLine
+	Namesakes  []elections.RollLine
 	Appeals    []electorate.Appeal
 	Supplier   bidding.Supplier
 }

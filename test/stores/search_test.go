@@ -6,10 +6,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/purchases/purchase"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/purchase"
-	"gongzhi/store/storetest"
+	"gongzhi/internal/store/storetest"
 )
 
 // Search finds words in any order in the current form, and never in a private field. Appending, indexing at start-up

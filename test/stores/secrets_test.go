@@ -1,14 +1,14 @@
 package stores
 
 import (
-	"gongzhi/store/storetest"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/platform/seal"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
+	"gongzhi/internal/store/storetest"
 )
 
 // testSecretChanges: what was sealed still opens, what comes now is closed to the former secret, and a program that

@@ -2,11 +2,11 @@
 package stores
 
 import (
-	electionstore "gongzhi/features/elections/store"
-	pollstore "gongzhi/features/polls/store"
-	purchasestore "gongzhi/features/purchases/store"
-	"gongzhi/store"
-	"gongzhi/store/storetest"
+	electionstore "gongzhi/internal/elections/store"
+	pollstore "gongzhi/internal/polls/store"
+	purchasestore "gongzhi/internal/purchases/store"
+	"gongzhi/internal/store"
+	"gongzhi/internal/store/storetest"
 	"gongzhi/test/pgtest"
 	"testing"
 )

@@ -10,7 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/app/demo"
+	"gongzhi/internal/app/demo"
 	"gongzhi/test/filetest"
 	"gongzhi/test/system/systemtest"
 )

@@ -10,11 +10,11 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/app/demo"
+	"gongzhi/internal/app/demo"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/events"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 	"gongzhi/test/filetest"
 	"gongzhi/test/system/released"
 	"gongzhi/test/system/systemtest"

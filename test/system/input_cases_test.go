@@ -8,8 +8,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/admissions/admission"
 	"gongzhi/internal/apiclient"
-	"gongzhi/procedure/admission"
 	"gongzhi/test/system/systemtest"
 )
 

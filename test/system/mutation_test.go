@@ -12,12 +12,12 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/admissions/admission"
+	"gongzhi/internal/admissions/refusal"
+	"gongzhi/internal/admissions/revision"
 	"gongzhi/internal/apiclient"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/sampleform"
-	"gongzhi/procedure"
-	"gongzhi/procedure/admission"
-	"gongzhi/procedure/refusal"
-	"gongzhi/procedure/revision"
 	"gongzhi/test/system/released"
 	"gongzhi/test/system/systemtest"
 )

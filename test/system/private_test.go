@@ -7,9 +7,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/domain/archive"
+	"gongzhi/internal/cases/archive"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 	"gongzhi/test/system/released"
 	"gongzhi/test/system/systemtest"
 )

@@ -7,8 +7,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	"gongzhi/features/elections/electorate"
-	"gongzhi/features/polls/ballot"
+	"gongzhi/internal/elections/electorate"
+	"gongzhi/internal/polls/ballot"
 	"gongzhi/rules"
 )
 

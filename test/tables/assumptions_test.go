@@ -7,8 +7,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/domain/table"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
+	"gongzhi/internal/spreadsheet"
 )
 
 func TestOrdinaryValuesStopNothing(t *testing.T) {
@@ -168,7 +168,10 @@ func TestThePreviewSaysOnlyWhatMatters(t *testing.T) {
 	t.Parallel()
 	f := gridOf("楼栋,房号,建筑面积,业主,性别,交房日期;1,101,80,陈一,男,2020.1.2;1,102,80,林二,女,2027.1.2").csv(t)
 	got := importers["owners"].answered(t, f)
-	results := slicex.Map(got.Grid.Sheets[0].Rows, func(r table.GridRow) string { return strings.Join(r.Result, " ") })
+	results := slicex.Map(
+		got.Grid.Sheets[0].Rows,
+		func(r spreadsheet.GridRow) string { return strings.Join(r.Result, " ") },
+	)
 	require.Equal(t, []string{"", "尚未交付，由建设单位投票"}, results)
 	require.Len(t, got.Assumed, 1)
 	require.Equal(t, "用途", got.Assumed[0].Column)

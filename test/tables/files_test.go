@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	"gongzhi/features/elections/electorate"
+	"gongzhi/internal/elections/electorate"
 	"gongzhi/rules"
 )
 

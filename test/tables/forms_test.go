@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/domain/table"
+	"gongzhi/internal/spreadsheet"
 )
 
 // outcome is what becomes of the second of the four rows. The others are always read as in the clean table.
@@ -360,7 +360,7 @@ func TestRareCharacters(t *testing.T) {
 	for who, i := range importers {
 		got := i.answered(t, named("林\ue863")(t, i, i.clean()))
 		require.Contains(t, got.subjects, "林\ue863", who)
-		require.Equal(t, i.people, slices.ContainsFunc(got.Notes, func(n table.Note) bool {
+		require.Equal(t, i.people, slices.ContainsFunc(got.Notes, func(n spreadsheet.Note) bool {
 			return strings.Contains(n.Text, "生僻字")
 		}), who)
 	}

@@ -6,8 +6,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/domain/table"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/spreadsheet"
 )
 
 // FuzzImporters changes the cells of a clean table and answers at random. Every reading ends in a refusal that says why
@@ -44,7 +44,7 @@ func FuzzImporters(f *testing.F) {
 					}
 				}
 
-				if table.CountUnanswered(got.Questions) > 0 {
+				if spreadsheet.CountUnanswered(got.Questions) > 0 {
 					continue
 				}
 				for n := range subjects {

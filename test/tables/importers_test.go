@@ -10,23 +10,23 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	"gongzhi/features/elections/electorate"
-	"gongzhi/features/polls/ballot"
-	"gongzhi/features/purchases/contracts"
-	"gongzhi/internal/domain/lists"
-	"gongzhi/internal/domain/registers"
-	"gongzhi/internal/domain/staff"
-	"gongzhi/internal/domain/table"
+	"gongzhi/internal/elections/electorate"
+	"gongzhi/internal/lists"
+	"gongzhi/internal/polls/ballot"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/purchases/contracts"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
+	"gongzhi/internal/reports/registers"
+	"gongzhi/internal/spreadsheet"
+	"gongzhi/internal/staff"
 	"gongzhi/rules"
 	"gongzhi/rules/identity"
 )
 
 // result is what an importer has read.
 type result struct {
-	table.Summary
+	spreadsheet.Summary
 	subjects []string // the person or item of each entry that would be stored
 	entries  []string // all that would be stored of each
 	total    string
@@ -342,16 +342,16 @@ func (i importer) answered(t *testing.T, f file, answers ...string) result {
 		if chosen, ok := strings.CutPrefix(answer, meaning); ok {
 			head, means, _ := strings.Cut(chosen, ":")
 			columns := got.Grid.Sheets[0].Columns
-			given[columns[slices.IndexFunc(columns, func(c table.GridColumn) bool {
+			given[columns[slices.IndexFunc(columns, func(c spreadsheet.GridColumn) bool {
 				return c.Head == head
 			})].ID] = means
 			continue
 		}
 
-		fits := func(q table.Question) bool { return q.Answer == "" }
+		fits := func(q spreadsheet.Question) bool { return q.Answer == "" }
 		if value, ok := strings.CutPrefix(answer, assumed); ok {
 			questions, answer = got.Assumed, value
-			fits = func(q table.Question) bool { return given[q.ID] == "" && offers(q, value) }
+			fits = func(q spreadsheet.Question) bool { return given[q.ID] == "" && offers(q, value) }
 			require.True(t, got.DoubtRows > 0 || len(got.Bad) > 0 || value == "mark", "no row is marked")
 		}
 
@@ -366,8 +366,8 @@ func (i importer) answered(t *testing.T, f file, answers ...string) result {
 	}
 }
 
-func offers(q table.Question, answer string) bool {
-	return slices.ContainsFunc(q.Choices, func(c table.Choice) bool { return c.Value == answer })
+func offers(q spreadsheet.Question, answer string) bool {
+	return slices.ContainsFunc(q.Choices, func(c spreadsheet.Choice) bool { return c.Value == answer })
 }
 
 func (r result) badRows() (rows []int) {

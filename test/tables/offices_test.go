@@ -9,12 +9,12 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/domain/lists"
-	"gongzhi/internal/domain/staff"
-	"gongzhi/internal/domain/table"
+	"gongzhi/internal/lists"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
+	"gongzhi/internal/spreadsheet"
+	"gongzhi/internal/staff"
 )
 
 // TestTablesOfOffices reads ordinary tables (o) with few marks, and hard ones (h) to their right totals. The first keep
@@ -115,7 +115,7 @@ func TestTheShapeOfAColumnMarksItsRows(t *testing.T) {
 		got := importers["voters"].readWith(t, votersWith(c.head, c.usual, c.odd, c.odds).csv(t), nil)
 		require.Empty(t, got.Questions, "%+v", c)
 		require.Equal(t, c.marked, got.DoubtRows, "%+v", c)
-		require.Equal(t, c.summarized, slices.ContainsFunc(got.Assumed, func(q table.Question) bool {
+		require.Equal(t, c.summarized, slices.ContainsFunc(got.Assumed, func(q spreadsheet.Question) bool {
 			return offers(q, "mark")
 		}), "%+v", c)
 	}
@@ -189,7 +189,11 @@ func TestAChoiceToStopLeavesTheQuestionOpen(t *testing.T) {
 	t.Parallel()
 	i, f := importers["households"], grid{{"楼栋", "房号", "户主"}, {"1", "101", "陈一"}, {"注：带△者已迁出"}}.csv(t)
 	q := i.readWith(t, f, nil).Questions[0]
-	require.Equal(t, 1, table.CountUnanswered(i.readWith(t, f, map[string]string{q.ID: q.Choices[1].Value}).Questions))
+	require.Equal(
+		t,
+		1,
+		spreadsheet.CountUnanswered(i.readWith(t, f, map[string]string{q.ID: q.Choices[1].Value}).Questions),
+	)
 }
 
 func TestAnotherColumnIsNotTakenForTheItems(t *testing.T) {
@@ -217,7 +221,7 @@ func TestAListKeepsItsItemsUnlessTheUnreadSheetIsACoverOrUnticked(t *testing.T) 
 		got, err := lists.Read(t.Context(), f.name, f.content, current, nil)
 		require.NoError(t, err)
 		if c.unticked {
-			answers[got.Grid.Sheets[1].ID] = table.NotImported
+			answers[got.Grid.Sheets[1].ID] = spreadsheet.NotImported
 			got, err = lists.Read(t.Context(), f.name, f.content, current, answers)
 			require.NoError(t, err)
 		}
@@ -239,5 +243,9 @@ func TestSubtotalsTellNamesakesApart(t *testing.T) {
 	f := gridOf("街道,单位,姓名,岗位;东关街道,新华社区,陈一,网格员;西关街道,新华社区,林二,网格员").csv(t)
 	got, err := staff.Read(t.Context(), f.name, f.content, nil, known)
 	require.NoError(t, err)
-	require.Equal(t, []table.Subtotal{{Name: "东关街道新华社区", Count: 1}, {Name: "西关街道新华社区", Count: 1}}, got.Subtotals.Groups)
+	require.Equal(
+		t,
+		[]spreadsheet.Subtotal{{Name: "东关街道新华社区", Count: 1}, {Name: "西关街道新华社区", Count: 1}},
+		got.Subtotals.Groups,
+	)
 }

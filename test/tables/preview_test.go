@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/domain/table"
+	"gongzhi/internal/spreadsheet"
 )
 
 // readWith reads a file with the changes that were made in its preview.
@@ -18,7 +18,7 @@ func (i importer) readWith(t *testing.T, f file, changes map[string]string) resu
 	return got
 }
 
-func states(s table.GridSheet) (all []string) {
+func states(s spreadsheet.GridSheet) (all []string) {
 	for _, r := range s.Rows {
 		all = append(all, r.State)
 	}
@@ -61,8 +61,8 @@ func TestRowAndSheetAreTakenOut(t *testing.T) {
 		first := i.readWith(t, f, nil)
 		require.Equal(t, []string{"good", "doubt", "good"}, states(first.Grid.Sheets[0]))
 		got := i.readWith(t, f, map[string]string{
-			first.Grid.Sheets[0].Rows[1].ID: table.NotImported,
-			first.Grid.Sheets[1].ID:         table.NotImported,
+			first.Grid.Sheets[0].Rows[1].ID: spreadsheet.NotImported,
+			first.Grid.Sheets[1].ID:         spreadsheet.NotImported,
 		})
 		require.Empty(t, got.Questions, "nothing is asked about a row that is out")
 		require.Equal(t, []string{clean.entries[0], clean.entries[2]}, got.entries)
@@ -104,7 +104,7 @@ func TestChosenMeaningReplacesTheHeading(t *testing.T) {
 	got := i.readWith(t, f, map[string]string{columns[7].ID: columns[3].Meaning})
 	require.Empty(t, got.Questions)
 	require.Equal(t, "4 heads, 324 of 324 m²", got.total)
-	require.Equal(t, table.NotImported, got.Grid.Sheets[0].Columns[3].Meaning)
+	require.Equal(t, spreadsheet.NotImported, got.Grid.Sheets[0].Columns[3].Meaning)
 }
 
 // A value for which the file has no column is entered in one that the preview adds.
@@ -158,7 +158,7 @@ func TestSubtotalsLeaveOutARemovedRow(t *testing.T) {
 	for _, who := range []string{"voters", "staff"} {
 		i := importers[who]
 		f := i.clean().csv(t)
-		removed := map[string]string{i.readWith(t, f, nil).Grid.Sheets[0].Rows[1].ID: table.NotImported}
+		removed := map[string]string{i.readWith(t, f, nil).Grid.Sheets[0].Rows[1].ID: spreadsheet.NotImported}
 		count := 0
 		for _, group := range i.readWith(t, f, removed).Subtotals.Groups {
 			require.NotEmpty(t, group.Name, who)

@@ -5,7 +5,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/domain/table"
+	"gongzhi/internal/spreadsheet"
 )
 
 func TestWhatCouldChangeTheCountNeedsAnAnswer(t *testing.T) {
@@ -86,15 +86,15 @@ func TestWhatCouldChangeTheCountNeedsAnAnswer(t *testing.T) {
 			f := gridOf(test.rows).csv(t)
 
 			got := i.readWith(t, f, nil)
-			require.Equal(t, 1, table.CountUnanswered(got.Questions))
+			require.Equal(t, 1, spreadsheet.CountUnanswered(got.Questions))
 
 			q := got.Questions[0]
 			answered := i.readWith(t, f, map[string]string{q.ID: q.Choices[0].Value})
 			require.Empty(t, answered.Doubts)
 			require.Equal(t, test.subjects, answered.subjects)
 
-			refused := i.readWith(t, f, map[string]string{q.ID: table.Stop})
-			require.Equal(t, 1, table.CountUnanswered(refused.Questions))
+			refused := i.readWith(t, f, map[string]string{q.ID: spreadsheet.Stop})
+			require.Equal(t, 1, spreadsheet.CountUnanswered(refused.Questions))
 		})
 	}
 }
@@ -108,6 +108,6 @@ func TestADepartureOrADittoNeedsAnAnswer(t *testing.T) {
 		"a further ditto":  {"list", "事项,类别,主要依据,频次;人口普查,协助,统计法,每年;经济普查,协助,同上,;农业普查,协助,,每月;文明创建,协助,,同上"},
 	} {
 		got := importers[c.who].readWith(t, gridOf(c.rows).csv(t), nil)
-		require.Equal(t, 1, table.CountUnanswered(got.Questions), name)
+		require.Equal(t, 1, spreadsheet.CountUnanswered(got.Questions), name)
 	}
 }

@@ -8,18 +8,18 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/features/elections/electorate"
-	"gongzhi/features/polls/ballot"
-	"gongzhi/internal/domain/lists"
-	"gongzhi/internal/domain/table"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/elections/electorate"
+	"gongzhi/internal/lists"
+	"gongzhi/internal/polls/ballot"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
+	"gongzhi/internal/spreadsheet"
 	"gongzhi/rules"
 )
 
 // summariesOnPage returns the columns whose summaries a page shows.
 func (r result) summariesOnPage() []string {
-	return slicex.FilterMap(r.Assumed, func(q table.Question) (string, bool) {
+	return slicex.FilterMap(r.Assumed, func(q spreadsheet.Question) (string, bool) {
 		return q.Column, offers(q, "mark") && q.Display != "none"
 	})
 }
@@ -168,7 +168,7 @@ func TestAPageShowsOnlySummariesThatMayMatter(t *testing.T) {
 		{"备注", "", "长期在外", true}, {"现状", "", "服兵役", true}, {"另有安排", "", "√", true}, {"居住情况", "在家", "养老院", true},
 	} {
 		got := importers["voters"].readWith(t, votersWith(c.head, c.usual, c.odd, 3).csv(t), nil)
-		require.True(t, slices.ContainsFunc(got.Assumed, func(q table.Question) bool {
+		require.True(t, slices.ContainsFunc(got.Assumed, func(q spreadsheet.Question) bool {
 			return offers(q, "mark")
 		}), "%+v", c)
 		require.Equal(t, c.isShown, len(got.summariesOnPage()) > 0, "%+v", c)

@@ -15,12 +15,12 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/domain/lists"
-	"gongzhi/internal/domain/staff"
-	"gongzhi/internal/domain/table"
+	"gongzhi/internal/lists"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
+	"gongzhi/internal/spreadsheet"
+	"gongzhi/internal/staff"
 )
 
 // samplesFile has the questions that each sample table raises, and what is imported from it.
@@ -32,9 +32,9 @@ var pinNewSamples = flag.Bool("pin", false, "add the sample tables that "+sample
 var samplePatterns = []string{
 	"test/tables/testdata/p[0-9]*",
 	"test/tables/testdata/*/*",
-	"features/polls/ballot/testdata/brought/*",
-	"internal/domain/lists/testdata/*.xlsx",
-	"internal/domain/staff/testdata/*.xlsx",
+	"internal/polls/ballot/testdata/brought/*",
+	"internal/lists/testdata/*.xlsx",
+	"internal/staff/testdata/*.xlsx",
 	"server/admin/testdata/*.xlsx",
 }
 
@@ -157,14 +157,14 @@ func readNextList(name string, content []byte, answers map[string]string) (resul
 
 // answerAll reads the sample again and again, and answers each open question with keep or else its first choice. It
 // returns the last reading, and the questions that it has answered.
-func (s sample) answerAll() (got result, asked []table.Question, err error) {
+func (s sample) answerAll() (got result, asked []spreadsheet.Question, err error) {
 	answers := map[string]string{}
 	for {
 		if got, err = s.importer(s.name, s.content, answers); err != nil {
 			return got, asked, err
 		}
 
-		open := slicex.Filter(got.Questions, table.Question.NeedsAnswer)
+		open := slicex.Filter(got.Questions, spreadsheet.Question.NeedsAnswer)
 		if len(open) == 0 {
 			return got, asked, nil
 		}
@@ -187,10 +187,10 @@ func (s sample) describe() (lines []string) {
 
 	for _, q := range slices.Concat(got.Questions, got.Assumed) {
 		verb := "assumes " + q.Answer
-		if slices.ContainsFunc(asked, func(o table.Question) bool { return o.ID == q.ID }) {
+		if slices.ContainsFunc(asked, func(o spreadsheet.Question) bool { return o.ID == q.ID }) {
 			verb = "asks"
 		}
-		values := slicex.Map(q.Choices, func(c table.Choice) string { return c.Value })
+		values := slicex.Map(q.Choices, func(c spreadsheet.Choice) string { return c.Value })
 		lines = append(lines, fmt.Sprintf("%s %s %s: %s", q.ID, q.Column, verb, strings.Join(values, " | ")))
 	}
 	slices.Sort(lines)

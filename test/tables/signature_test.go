@@ -8,7 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/domain/table"
+	"gongzhi/internal/spreadsheet"
 	"gongzhi/test/filetest"
 )
 
@@ -53,7 +53,7 @@ func TestASignatureIsNoRow(t *testing.T) {
 					require.Equal(t, i.readWith(t, i.clean().csv(t), nil).entries, got.entries)
 
 					for n, cells := range gridOf(rows) {
-						isNoted := func(note table.Note) bool { return note.Row == len(subjects)+2+n }
+						isNoted := func(note spreadsheet.Note) bool { return note.Row == len(subjects)+2+n }
 						require.Equal(t, cells[0] != "", slices.ContainsFunc(got.Notes, isNoted), "%v", got.Notes)
 					}
 				}

@@ -26,8 +26,8 @@ func TestGoVetFindsPlanted(t *testing.T) {
 		"rules/rules.go":            "package rules\n\nvar Half = 0.5\n",
 		"rules/rules_test.go":       "package rules\n\nvar Third = 1.0 / 3\n",
 		"rules/black_test.go":       "package rules_test\n\nvar Third = 1.0 / 3\n",
-		"store/store.go":            "package store\n\nimport \"gorm.io/gorm\"\n\nfunc By(db *gorm.DB, column string) { db.Order(column) }\n",
-		"server/server.go":          "package server\n\nimport (\n\t_ \"gongzhi/store\"\n\t\"time\"\n)\n\nvar Now = time.Now()\n",
+		"internal/store/store.go":   "package store\n\nimport \"gorm.io/gorm\"\n\nfunc By(db *gorm.DB, column string) { db.Order(column) }\n",
+		"server/server.go":          "package server\n\nimport (\n\t_ \"gongzhi/internal/store\"\n\t\"time\"\n)\n\nvar Now = time.Now()\n",
 		"attic/attic.go":            "package attic\n",
 		"calendar/calendar.go":      "package calendar\n\nimport \"fmt\"\n\nfunc Say() { fmt.Printf(\"%d\", \"a word\") }\n",
 		"verify/verify.go":          "package verify\n\nimport \"gorm.io/gorm\"\n\nfunc idle() {}\n\nfunc Old() {\n\tgorm.Once()\n\t//lint:ignore SA1019 the control: this one is meant\n\tgorm.Once()\n}\n",
@@ -54,8 +54,8 @@ func TestGoVetFindsPlanted(t *testing.T) {
 
 	for _, want := range []string{
 		"rules/rules.go:3:", "floating-point",
-		"store/store.go:5:", "SQL text given to gorm's Order",
-		"server must not import gongzhi/store",
+		"internal/store/store.go:5:", "SQL text given to gorm's Order",
+		"server must not import gongzhi/internal/store",
 		"time.Now reads the wall clock",
 		`no import rule covers the folder "attic"`,
 		"calendar/calendar.go:5:", "fmt.Printf format %d has arg",

@@ -300,13 +300,13 @@ func (f *flow) constant(text ast.Expr) bool {
 
 // madeOf are functions, by their package, whose result is made of their first argument.
 var madeOf = map[string][]string{
-	"strings":                   {"Repeat", "TrimSuffix", "TrimPrefix"},
-	"gongzhi/store/db":          {"Repeated"},
-	"gongzhi/store/peoplestore": {"Confers"}, // sqlWrappers checks its other arguments
+	"strings":                            {"Repeat", "TrimSuffix", "TrimPrefix"},
+	"gongzhi/internal/store/db":          {"Repeated"},
+	"gongzhi/internal/store/peoplestore": {"Confers"}, // sqlWrappers checks its other arguments
 }
 
 // conditionText is the method that returns the text of a db.Condition. Only functions of sqlWrappers put text into one.
-const conditionText = "(gongzhi/store/db.Condition).SQL"
+const conditionText = "(gongzhi/internal/store/db.Condition).SQL"
 
 // returnsConstants reports whether a call can only give a text of constants: a function of this package that returns
 // nothing else, one of madeOf that repeats or cuts a constant, or conditionText.

@@ -21,14 +21,14 @@ var sqlAt = map[string]int{
 // sqlWrappers lists, by package, the project's functions that pass SQL text to GORM, with the argument positions of
 // that text. Calls to them are checked like calls to GORM, so their bodies may trust these parameters.
 var sqlWrappers = map[string]map[string][]int{
-	"gongzhi/store": {
+	"gongzhi/internal/store": {
 		"FilterCases":      {2},
 		"VisibleCases":     {1, 2},
 		"Containing":       {1},
 		"ContainingPhrase": {1},
 	},
-	"gongzhi/store/peoplestore": {"Confers": {0, 1, 2}},
-	"gongzhi/store/db": {
+	"gongzhi/internal/store/peoplestore": {"Confers": {0, 1, 2}},
+	"gongzhi/internal/store/db": {
 		"Each":        {2},
 		"Gather":      {3},
 		"RequireRow":  {1},
@@ -45,7 +45,7 @@ var sqlWrappers = map[string]map[string][]int{
 		"JoinSQL":     {0},
 		"UnionOfRows": {0, 1},
 	},
-	"gongzhi/store/visibility": {
+	"gongzhi/internal/store/visibility": {
 		"To": {1, 2}, "LimitToScope": {2, 3}, "IsConfinedAway": {1, 2}, "OwnerConditions": {1}, "AnyOwner": {1},
 	},
 }

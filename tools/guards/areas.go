@@ -17,7 +17,7 @@ var areas = []area{
 		name:  "admission",
 		model: "admission",
 		layers: [][]string{
-			{"procedure/admission/*.go"},
+			{"internal/admissions/admission/*.go"},
 			{"workflows/admissions/admission*.go", "workflows/admissions/former*.go"},
 		},
 	},
@@ -26,7 +26,7 @@ var areas = []area{
 		model: "consent",
 		layers: [][]string{
 			{"rules/consent_*.go", "rules/ratio.go"},
-			{"procedure/consent/*.go"},
+			{"internal/polls/consent/*.go"},
 			{"workflows/polls/consent*.go", "workflows/polls/former*.go", "workflows/elections/paper_vote.go"},
 		},
 	},
@@ -35,7 +35,7 @@ var areas = []area{
 		model: "election",
 		layers: [][]string{
 			{"rules/election*.go"},
-			{"procedure/election/*.go"},
+			{"internal/elections/election/*.go"},
 			{
 				"workflows/elections/election.go",
 				"workflows/elections/election_boxes.go",
@@ -55,7 +55,7 @@ var areas = []area{
 		model: "purchase",
 		layers: [][]string{
 			{"rules/purchase*.go"},
-			{"procedure/purchase/*.go", "procedure/purchase/planning/*.go"},
+			{"internal/purchases/purchase/*.go", "internal/purchases/planning/*.go"},
 			{"workflows/purchases/purchase*.go", "workflows/purchases/former*.go"},
 		},
 	},
@@ -84,7 +84,7 @@ var areas = []area{
 		name:  "contracts",
 		model: "purchase",
 		layers: [][]string{
-			{"features/purchases/contracts/*.go"},
+			{"internal/purchases/contracts/*.go"},
 		},
 	},
 }

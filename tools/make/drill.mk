@@ -50,7 +50,7 @@ race: need-go need-gcc ## the concurrent packages, and simultaneous clients in t
 .PHONY: race-packages
 race-packages: need-postgres $(PGSTART)
 	CGO_ENABLED=1 $(GO_TEST) -race -short -count=1 $(RACE_PACKAGES)
-	CGO_ENABLED=1 $(PGSTART) -- $(GO_TEST) -race -count=1 -skip '^Test(Link)?SQLite$$' ./store/... ./test/stores
+	CGO_ENABLED=1 $(PGSTART) -- $(GO_TEST) -race -count=1 -skip '^Test(Link)?SQLite$$' ./internal/store/... ./test/stores
 
 # A race that the program reports fails the test that started it. The detector slows a workflow down so much that
 # Temporal could take it for deadlocked; TEMPORAL_DEBUG turns that check off.

@@ -21,7 +21,7 @@ fuzz: need-go ## fuzz every parser; FUZZTIME=10m gives each ten minutes
 GUARDS ?= ./server/... ./internal/access ./internal/cases $(wildcard ./features/*/api) ./test/api
 
 .PHONY: guards
-guards: $(TOOLS)/guards ## take each check away in turn and name those that no test misses; GUARDS="./store ./features/polls/store" chooses others
+guards: $(TOOLS)/guards ## take each check away in turn and name those that no test misses; GUARDS="./internal/store ./internal/polls/store" chooses others
 	$(TOOLS)/guards $(GUARDS)
 
 FAULTS ?= 12

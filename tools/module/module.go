@@ -13,7 +13,7 @@ import (
 // Path is the product's module path.
 const Path = "gongzhi"
 
-// Rel returns the folder of the package under analysis, relative to the module root ("store/storetest").
+// Rel returns the folder of the package under analysis, relative to the module root ("internal/store/storetest").
 // It is false for a package of another module. The build names a package that is compiled with its tests
 // "gongzhi/rules [gongzhi/rules.test]" and an external test package "gongzhi/rules_test": both are the folder "rules".
 func Rel(pass *analysis.Pass) (string, bool) {

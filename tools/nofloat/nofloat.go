@@ -13,7 +13,7 @@ import (
 )
 
 // folders are the packages that count votes.
-var folders = []string{"rules", "features/polls/ballot", "verify"}
+var folders = []string{"rules", "internal/polls/ballot", "verify"}
 
 // Analyzer reports every literal, type, conversion and expression of a floating-point or complex type,
 // and every use of math/big's Float, in the product files of the folders above.

@@ -15,7 +15,7 @@ import (
 )
 
 const (
-	stepsVersion = "gongzhi/procedure.StepsVersion"
+	stepsVersion = "gongzhi/internal/procedure.StepsVersion"
 	gateFolder   = "workflows/gate"
 	getVersion   = "go.temporal.io/sdk/workflow.GetVersion"
 	isNew        = "(gongzhi/workflows/gate.ID).IsNewInHistory"

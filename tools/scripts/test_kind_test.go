@@ -16,7 +16,7 @@ func chooseTests(kind string) (string, error) {
 }
 
 func TestEveryKindHasOnePackageAndOneFamily(t *testing.T) {
-	tables, _ := filepath.Glob("../../procedure/catalog/testdata/fields/*.md")
+	tables, _ := filepath.Glob("../../internal/procedure/catalog/testdata/fields/*.md")
 	if len(tables) == 0 {
 		t.Fatal("no kinds")
 	}
@@ -30,7 +30,7 @@ func TestEveryKindHasOnePackageAndOneFamily(t *testing.T) {
 
 func TestAKindBelowAnotherProcedure(t *testing.T) {
 	out, err := chooseTests("recall")
-	if err != nil || !strings.HasPrefix(out, "./procedure/election/...\n./workflows/elections -kind=recall\n") {
+	if err != nil || !strings.HasPrefix(out, "./internal/elections/election/...\n./workflows/elections -kind=recall\n") {
 		t.Errorf("%v\n%s", err, out)
 	}
 }

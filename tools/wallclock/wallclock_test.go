@@ -12,5 +12,5 @@ import (
 func TestPlanted(t *testing.T) {
 	t.Parallel()
 	analysistest.Run(t, analysistest.TestData(), wallclock.Analyzer,
-		"gongzhi/activities", "gongzhi/store", "gongzhi/app", "gongzhi/calendar")
+		"gongzhi/activities", "gongzhi/internal/store", "gongzhi/internal/app", "gongzhi/calendar")
 }

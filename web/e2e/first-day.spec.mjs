@@ -10,8 +10,8 @@ import { Play, soon } from "./play.mjs";
 import { livingCookieOf, passwords } from "./sessions.mjs";
 
 const fixture = (path) => fileURLToPath(new URL(`../../${path}`, import.meta.url));
-const staffTable = fixture("internal/domain/staff/testdata/staff-as-written.xlsx");
-const listTable = fixture("internal/domain/lists/testdata/district.xlsx");
+const staffTable = fixture("internal/staff/testdata/staff-as-written.xlsx");
+const listTable = fixture("internal/lists/testdata/district.xlsx");
 
 const admin = "guanliyuan";
 const ownPassword = "Qinglan-first-2026";

@@ -93,7 +93,7 @@ for (const size of ["wide", "phone"]) {
       await enter(page, "admin.shui", "/admin/staff");
       await page
         .getByLabel("人员表文件")
-        .setInputFiles(fromRoot("internal/domain/staff/testdata/staff-as-written.xlsx"));
+        .setInputFiles(fromRoot("internal/staff/testdata/staff-as-written.xlsx"));
       await page.getByRole("columnheader", { name: "导入后的岗位" }).waitFor();
       await shot(page, `import-staff-${size}`);
     }));

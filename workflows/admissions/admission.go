@@ -6,8 +6,8 @@ import (
 	"go.temporal.io/sdk/workflow"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
-	"gongzhi/procedure/admission"
+	"gongzhi/internal/admissions/admission"
+	"gongzhi/internal/procedure"
 	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/gate"
 )

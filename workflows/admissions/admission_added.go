@@ -3,9 +3,9 @@ package admissions
 import (
 	"slices"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/admission"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/admissions/admission"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
 	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/gate"
 )

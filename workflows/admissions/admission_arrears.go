@@ -5,9 +5,9 @@ import (
 	"slices"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
-	"gongzhi/procedure/admission"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/admissions/admission"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
 	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/gate"
 )

@@ -1,7 +1,7 @@
 package admissions
 
 import (
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 	"gongzhi/workflows/caserun"
 )
 

@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
-	"gongzhi/procedure/admission"
+	"gongzhi/internal/admissions/admission"
+	"gongzhi/internal/procedure"
 	"gongzhi/workflows/caserun"
 )
 

@@ -3,7 +3,7 @@ package admissions
 import (
 	"slices"
 
-	"gongzhi/procedure/admission"
+	"gongzhi/internal/admissions/admission"
 	"gongzhi/workflows/gate"
 )
 

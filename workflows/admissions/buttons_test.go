@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 	wt "gongzhi/workflows/workflowtest"
 )
 

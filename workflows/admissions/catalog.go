@@ -3,10 +3,10 @@
 package admissions
 
 import (
-	"gongzhi/procedure"
-	"gongzhi/procedure/admission"
-	"gongzhi/procedure/refusal"
-	"gongzhi/procedure/revision"
+	"gongzhi/internal/admissions/admission"
+	"gongzhi/internal/admissions/refusal"
+	"gongzhi/internal/admissions/revision"
+	"gongzhi/internal/procedure"
 	"gongzhi/workflows/caserun"
 )
 

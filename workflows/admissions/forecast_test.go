@@ -11,7 +11,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 	"gongzhi/workflows/forecast"
 	wt "gongzhi/workflows/workflowtest"
 )

@@ -3,8 +3,8 @@ package admissions
 import (
 	"slices"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/refusal"
+	"gongzhi/internal/admissions/refusal"
+	"gongzhi/internal/procedure"
 	"gongzhi/workflows/caserun"
 )
 

@@ -1,8 +1,8 @@
 package admissions
 
 import (
-	"gongzhi/procedure"
-	"gongzhi/procedure/refusal"
+	"gongzhi/internal/admissions/refusal"
+	"gongzhi/internal/procedure"
 	wt "gongzhi/workflows/workflowtest"
 )
 

@@ -3,8 +3,8 @@ package admissions
 import (
 	"go.temporal.io/sdk/workflow"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/revision"
+	"gongzhi/internal/admissions/revision"
+	"gongzhi/internal/procedure"
 	"gongzhi/workflows/caserun"
 )
 

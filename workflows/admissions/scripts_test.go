@@ -3,9 +3,9 @@ package admissions
 import (
 	"slices"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/admission"
-	"gongzhi/procedure/revision"
+	"gongzhi/internal/admissions/admission"
+	"gongzhi/internal/admissions/revision"
+	"gongzhi/internal/procedure"
 	wt "gongzhi/workflows/workflowtest"
 )
 

@@ -14,10 +14,10 @@ import (
 	"gongzhi/activities"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/notify/channel"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/store/stores"
-	"gongzhi/store/storetest"
+	"gongzhi/internal/store/stores"
+	"gongzhi/internal/store/storetest"
 )
 
 // robot is a webhook that answers as it is told, and notes when it was asked, in the time of the workflow.

@@ -16,10 +16,10 @@ import (
 
 	"gongzhi/activities"
 	standstill "gongzhi/internal/ops"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/store/stores"
-	"gongzhi/store/storetest"
+	"gongzhi/internal/store/stores"
+	"gongzhi/internal/store/storetest"
 )
 
 // eye is a detector that a test breaks and mends.

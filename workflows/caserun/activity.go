@@ -6,7 +6,7 @@ import (
 	"go.temporal.io/sdk/temporal"
 	"go.temporal.io/sdk/workflow"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // readActivity runs a read as a local activity with a short timeout, and falls back to a regular activity, which

@@ -4,7 +4,7 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // Some periods only have to pass, but officials may answer during them, as in the period for objecting to a refusal.

@@ -3,7 +3,7 @@ package caserun
 import (
 	"slices"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // This file tells a workflow whom a stage has asked, and what they have answered.

@@ -3,7 +3,7 @@ package caserun
 import (
 	"slices"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 	"gongzhi/workflows/gate"
 )
 

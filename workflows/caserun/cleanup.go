@@ -2,8 +2,8 @@ package caserun
 
 import (
 	"gongzhi/activities"
-	"gongzhi/features/polls/ballot"
-	"gongzhi/procedure"
+	"gongzhi/internal/polls/ballot"
+	"gongzhi/internal/procedure"
 )
 
 // SetCleanup sets the compensating actions that run from here on if the case ends early, because it is withdrawn

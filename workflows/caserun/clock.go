@@ -8,7 +8,7 @@ import (
 
 	"gongzhi/activities"
 	"gongzhi/calendar"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // This file keeps the deadlines of a case. A Clock is one running deadline with its reminders (alarms), and can be

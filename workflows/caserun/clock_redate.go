@@ -6,7 +6,7 @@ import (
 
 	"gongzhi/activities"
 	"gongzhi/calendar"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // This file gives a running clock a new deadline, which is called redating it.

@@ -3,7 +3,7 @@ package caserun
 import (
 	"slices"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // closeReview applies ActCloseReview: each unanswered task of the review ends as silence, in the name of the command's

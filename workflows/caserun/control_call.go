@@ -6,7 +6,7 @@ import (
 	"go.temporal.io/sdk/workflow"
 
 	"gongzhi/activities"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // This file sends data from a case to an external system in the background, for the `call` step of a definition.

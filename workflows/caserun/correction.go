@@ -7,8 +7,8 @@ import (
 	"go.temporal.io/sdk/workflow"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/domain/payments"
-	"gongzhi/procedure"
+	"gongzhi/internal/payments"
+	"gongzhi/internal/procedure"
 	"gongzhi/workflows/gate"
 )
 

@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 	"gongzhi/rules"
 	"gongzhi/workflows/gate"
 )

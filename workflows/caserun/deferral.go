@@ -1,7 +1,7 @@
 package caserun
 
 import (
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // deferDecision pauses the periods of a case that a meeting has put off, apart from its limit, from the day of that

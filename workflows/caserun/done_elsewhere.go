@@ -2,7 +2,7 @@ package caserun
 
 import (
 	"gongzhi/calendar"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // RecordDone records that a stage ended with an answer on a day, without opening a task. It is for a step that another

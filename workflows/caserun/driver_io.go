@@ -8,7 +8,7 @@ import (
 
 	"go.temporal.io/sdk/workflow"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // This file has the I/O that the driver (driver.go) does for a case, such as receiving signals and starting activities.

@@ -3,8 +3,8 @@ package caserun
 import (
 	"go.temporal.io/sdk/workflow"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // This file decides when a case continues as a new Temporal run, to keep its history short. The new run starts from

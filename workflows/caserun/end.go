@@ -4,7 +4,7 @@ import (
 	"go.temporal.io/sdk/temporal"
 	"go.temporal.io/sdk/workflow"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 	"gongzhi/workflows/gate"
 )
 

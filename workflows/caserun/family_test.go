@@ -3,7 +3,7 @@ package caserun_test
 import (
 	"testing"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 	"gongzhi/workflows/caserun"
 	wt "gongzhi/workflows/workflowtest"
 )

@@ -3,7 +3,7 @@ package caserun
 import (
 	"cmp"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // learnOfGone handles the news that what a case is about no longer exists. It terminates the case, unless gone.Stage

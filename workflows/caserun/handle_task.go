@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // This file applies a user's command to a task, such as answering it, handing it to somebody else, adding a co-signer

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // Lane is one parallel branch of a case. Together and Each open more. Each lane remembers its own sequence of approval

@@ -3,7 +3,7 @@ package caserun
 import (
 	"time"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // What was done on paper within the limit of a case (see limit.go) is often entered some days later. A procedure can

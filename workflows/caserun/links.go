@@ -11,7 +11,7 @@ import (
 
 	"gongzhi/activities"
 	"gongzhi/calendar"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // This file lets a case start other cases and hear of their results (关联办件, linked cases). A child is not a Temporal

@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"gongzhi/activities"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
 )
 
 // Publish publishes a new version of the district's list of work that communities may be asked to do (清单), and a

@@ -3,7 +3,7 @@ package caserun
 import (
 	"gongzhi/activities"
 	"gongzhi/calendar"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // This file publishes a case's public notices, and waits while one must stay on display.

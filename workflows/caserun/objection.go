@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // Residents can object to a public notice while it is on display, and an official replies. This exists only since

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 	"gongzhi/workflows/gate"
 )
 

@@ -1,6 +1,6 @@
 package caserun
 
-import "gongzhi/procedure"
+import "gongzhi/internal/procedure"
 
 // Order sends a short instruction, what, to the officials that seat finds. It is like CopyTo, but the recipients must
 // act at once, although they have no task to answer.

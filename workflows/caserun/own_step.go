@@ -2,7 +2,7 @@ package caserun
 
 import (
 	"gongzhi/calendar"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // RecordOwnConsent records that the filer, who holds the post of a stage herself, has agreed to it with her filing. It

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"time"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 	"gongzhi/workflows/gate"
 )
 

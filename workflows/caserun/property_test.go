@@ -6,7 +6,7 @@ import (
 	"go.temporal.io/sdk/workflow"
 	"pgregory.net/rapid"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 	"gongzhi/test/need"
 	"gongzhi/workflows/caserun"
 	wt "gongzhi/workflows/workflowtest"

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // voteCount is the tally of a stage that passes when enough of its assignees agree. Each original assignment (seat) has

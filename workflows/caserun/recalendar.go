@@ -7,7 +7,7 @@ import (
 
 	"gongzhi/activities"
 	"gongzhi/calendar"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // Deadlines depend on working days, and thus on the public holidays of each year. A deadline is provisional if it

@@ -9,7 +9,7 @@ import (
 	"go.temporal.io/sdk/activity"
 	"go.temporal.io/sdk/converter"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 	wt "gongzhi/workflows/workflowtest"
 )
 

@@ -6,7 +6,7 @@ import (
 
 	"go.temporal.io/sdk/workflow"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // This file continues a long-running case as a new Temporal run before it reaches Temporal's limits. Its main user is

@@ -10,7 +10,7 @@ import (
 
 	"gongzhi/activities"
 	"gongzhi/calendar"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // This file serialises open stages (rounds) with their tasks and deadlines, so that they survive continue-as-new.

@@ -11,7 +11,7 @@ import (
 
 	"go.temporal.io/sdk/workflow"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // Script is everything that a case's workflow has received from outside, in order. Playing it reproduces the

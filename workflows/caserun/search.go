@@ -7,7 +7,7 @@ import (
 	"go.temporal.io/sdk/temporal"
 	"go.temporal.io/sdk/workflow"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // searchAttributes are the search attributes that were last upserted.

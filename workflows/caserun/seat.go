@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"gongzhi/activities"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // A stage names who must act by a rule called a seat, such as "the head of the applicant's street". This file turns the

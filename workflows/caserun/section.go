@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"gongzhi/activities"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // A correction of the form can change the path that a case should have taken. The workflow code then goes back: it

@@ -1,6 +1,6 @@
 package caserun
 
-import "gongzhi/procedure"
+import "gongzhi/internal/procedure"
 
 // setAside applies ActSetAside: it records that the refusal is set aside, tells those concerned, and ends the case.
 func (c Case) setAside(cmd procedure.Command) {

@@ -4,7 +4,7 @@ import (
 	"cmp"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // snapshot returns the case's state for the permission check (procedure.Snapshot). It includes only the tasks that the

@@ -8,7 +8,7 @@ import (
 	"go.temporal.io/sdk/workflow"
 
 	"gongzhi/activities"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // coreActivities names the activities by method; its value is never used.

@@ -6,7 +6,7 @@ import (
 
 	"gongzhi/activities"
 	"gongzhi/calendar"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // This file has what the end of a suspension does for the holders of tasks whose deadline has not moved. Whoever was in

@@ -1,7 +1,7 @@
 package caserun
 
 import (
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // This file runs one long-lived parallel branch (lane) for each unit. A stage on such a lane may stay open for years,

@@ -1,6 +1,6 @@
 package caserun
 
-import "gongzhi/procedure"
+import "gongzhi/internal/procedure"
 
 // DeferWithdrawal lets a case stay open after a withdrawal, to settle what it owes. defers gets the outcome of the
 // withdrawal, and must not block. If it returns true, the withdrawal is only recorded, a second one is refused, and the

@@ -5,9 +5,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/election"
-	"gongzhi/procedure/election/byelection"
+	"gongzhi/internal/elections/byelection"
+	"gongzhi/internal/elections/election"
+	"gongzhi/internal/procedure"
 	"gongzhi/rules"
 	wt "gongzhi/workflows/workflowtest"
 )

@@ -6,11 +6,11 @@ import (
 	"go.temporal.io/sdk/workflow"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
-	"gongzhi/procedure/election"
-	"gongzhi/procedure/election/byelection"
-	"gongzhi/procedure/election/committee"
-	"gongzhi/procedure/election/electing"
+	"gongzhi/internal/elections"
+	"gongzhi/internal/elections/byelection"
+	"gongzhi/internal/elections/committee"
+	"gongzhi/internal/elections/election"
+	"gongzhi/internal/procedure"
 	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/gate"
 )
@@ -63,7 +63,7 @@ func (c electionCase) prepareByElection() {
 // countMembers returns how many members the residents' committee has now, from the event logs of its cases. It returns
 // own, the caller's figure, if they do not tell.
 func countMembers(c caserun.Case, own int64) int64 {
-	var now electing.Remaining
+	var now elections.Remaining
 	c.Write("核对现任成员", countActivities.CountMembers, &now, c.Filing().Case)
 	if now.Known {
 		return now.Members

@@ -3,28 +3,28 @@
 package elections
 
 import (
-	"gongzhi/procedure"
-	"gongzhi/procedure/election"
-	"gongzhi/procedure/election/byelection"
-	"gongzhi/procedure/election/departure"
-	"gongzhi/procedure/election/electing"
-	"gongzhi/procedure/election/programme"
-	"gongzhi/procedure/election/recall"
-	"gongzhi/procedure/party"
+	"gongzhi/internal/elections"
+	"gongzhi/internal/elections/byelection"
+	"gongzhi/internal/elections/departure"
+	"gongzhi/internal/elections/election"
+	"gongzhi/internal/elections/party"
+	"gongzhi/internal/elections/programme"
+	"gongzhi/internal/elections/recall"
+	"gongzhi/internal/procedure"
 	"gongzhi/workflows/caserun"
 )
 
 // Catalog maps each procedure of this family to its workflow.
 func Catalog() map[procedure.Kind]caserun.Func {
 	return map[procedure.Kind]caserun.Func{
-		election.Kind:         Election,
-		party.Kind:            Party,
-		programme.Kind:        ElectionProgramme,
-		recall.Kind:           Recall,
-		departure.Kind:        Departure,
-		byelection.Kind:       ByElection,
-		electing.Complaint:    ElectionComplaint,
-		electing.Annulment:    ElectionAnnulment,
-		electing.Postponement: ElectionPostponement,
+		election.Kind:          Election,
+		party.Kind:             Party,
+		programme.Kind:         ElectionProgramme,
+		recall.Kind:            Recall,
+		departure.Kind:         Departure,
+		byelection.Kind:        ByElection,
+		elections.Complaint:    ElectionComplaint,
+		elections.Annulment:    ElectionAnnulment,
+		elections.Postponement: ElectionPostponement,
 	}
 }

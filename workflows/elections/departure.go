@@ -6,8 +6,8 @@ import (
 	"go.temporal.io/sdk/workflow"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
-	"gongzhi/procedure/election/departure"
+	"gongzhi/internal/elections/departure"
+	"gongzhi/internal/procedure"
 	"gongzhi/workflows/caserun"
 )
 

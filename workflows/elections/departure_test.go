@@ -3,9 +3,9 @@ package elections
 import (
 	"encoding/json"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/election"
-	"gongzhi/procedure/election/departure"
+	"gongzhi/internal/elections/departure"
+	"gongzhi/internal/elections/election"
+	"gongzhi/internal/procedure"
 	"gongzhi/rules"
 	wt "gongzhi/workflows/workflowtest"
 )

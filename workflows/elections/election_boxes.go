@@ -5,10 +5,10 @@ import (
 	"strings"
 
 	"gongzhi/calendar"
-	"gongzhi/features/elections/count"
-	"gongzhi/procedure"
-	"gongzhi/procedure/election"
-	"gongzhi/procedure/election/electing"
+	"gongzhi/internal/elections"
+	"gongzhi/internal/elections/count"
+	"gongzhi/internal/elections/election"
+	"gongzhi/internal/procedure"
 	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/gate"
 )
@@ -55,9 +55,9 @@ func (b *boxState) applyDecision(c caserun.Case) {
 		return
 	}
 
-	b.ballot.Incidents = append(b.ballot.Incidents, electing.Incident{Decision: d.Decision})
+	b.ballot.Incidents = append(b.ballot.Incidents, elections.Incident{Decision: d.Decision})
 	for _, name := range d.Stations {
-		if station := (electing.Station{Name: name}); !slices.Contains(b.ballot.Stations, station) {
+		if station := (elections.Station{Name: name}); !slices.Contains(b.ballot.Stations, station) {
 			b.ballot.Stations = append(b.ballot.Stations, station)
 		}
 	}

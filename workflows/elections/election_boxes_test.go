@@ -5,10 +5,10 @@ import (
 	"slices"
 
 	"gongzhi/calendar"
-	"gongzhi/features/elections/count"
-	"gongzhi/procedure"
-	"gongzhi/procedure/election"
-	"gongzhi/procedure/election/electing"
+	"gongzhi/internal/elections"
+	"gongzhi/internal/elections/count"
+	"gongzhi/internal/elections/election"
+	"gongzhi/internal/procedure"
 	wt "gongzhi/workflows/workflowtest"
 )
 
@@ -35,7 +35,7 @@ func withIncidents(script wt.Script) wt.Script {
 
 	later := wt.Date(day).AddDays(3)
 	decides := func(
-		moment, stage string, by procedure.Actor, m electing.Measure, on calendar.Date, stations ...string,
+		moment, stage string, by procedure.Actor, m elections.Measure, on calendar.Date, stations ...string,
 	) wt.Scene {
 		facts, err := json.Marshal(map[string]any{
 			"version":   script.Filing.StepsVersion(),
@@ -43,7 +43,7 @@ func withIncidents(script wt.Script) wt.Script {
 			"community": "0201",
 			"day":       day,
 			"decided": election.Decided{
-				Decision: electing.Decision{Measure: m, Stations: stations, Day: on},
+				Decision: elections.Decision{Measure: m, Stations: stations, Day: on},
 				Notice:   procedure.Posted{What: stage, Title: "公告 " + string(m), Text: "决定的内容"},
 			},
 		})
@@ -58,12 +58,12 @@ func withIncidents(script wt.Script) wt.Script {
 		})
 	}
 
-	proposes := func(moment string, m electing.Measure, by procedure.Actor) wt.Scene {
+	proposes := func(moment string, m elections.Measure, by procedure.Actor) wt.Scene {
 		return wt.Does(moment, "", procedure.Command{Action: procedure.ActAmend, Stage: string(m), Actor: by})
 	}
 
 	amends := func(
-		hour string, m electing.Measure, by procedure.Actor, on calendar.Date, stations ...string,
+		hour string, m elections.Measure, by procedure.Actor, on calendar.Date, stations ...string,
 	) []wt.Scene {
 		return []wt.Scene{
 			proposes(day+" "+hour+":00", m, by),
@@ -77,19 +77,19 @@ func withIncidents(script wt.Script) wt.Script {
 
 	script.Scenes = slices.Concat(
 		script.Scenes[:opened+1],
-		amends("07", electing.AddStation, organiser, none),
-		amends("09", electing.Suspend, organiser, none, "一站", "二站"),
+		amends("07", elections.AddStation, organiser, none),
+		amends("09", elections.Suspend, organiser, none, "一站", "二站"),
 		[]wt.Scene{
-			wt.Refused("amend.not_decider", proposes(day+" 09:30", electing.VoidBox, organiser)),
-			decides(day+" 10:00", election.PollRuling.Name, office, electing.Resume, none, "一站"),
+			wt.Refused("amend.not_decider", proposes(day+" 09:30", elections.VoidBox, organiser)),
+			decides(day+" 10:00", election.PollRuling.Name, office, elections.Resume, none, "一站"),
 		},
-		amends("11", electing.VoidBox, office, none, "二站"),
-		amends("12", electing.Revoke, office, none, "二站"), // it is suspended again
+		amends("11", elections.VoidBox, office, none, "二站"),
+		amends("12", elections.Revoke, office, none, "二站"), // it is suspended again
 		[]wt.Scene{
-			decides(day+" 13:00", election.PollRuling.Name, office, electing.VoidBox, none, "二站"),
+			decides(day+" 13:00", election.PollRuling.Name, office, elections.VoidBox, none, "二站"),
 			wt.Says(day+" 19:00", "count", procedure.Submit, organiser),
 		},
-		amends("20", electing.Repoll, office, later, "二站"), // the witness is no longer asked
+		amends("20", elections.Repoll, office, later, "二站"), // the witness is no longer asked
 		[]wt.Scene{
 			wt.Passes(later.String() + " 01:00"),
 			wt.Says(later.String()+" 19:00", "count", procedure.Submit, organiser),
@@ -105,7 +105,7 @@ func withIncidents(script wt.Script) wt.Script {
 func withDroppedBox(s wt.Script) wt.Script {
 	const day = "2026-11-22"
 	judged := countOf(s).judged[0]
-	judged.Voided = electing.VoidChanges
+	judged.Voided = elections.VoidChanges
 	judged.DroppedMayDecide = true
 	judged.Doubtful = 1
 	opened := slices.IndexFunc(s.Scenes, func(c wt.Scene) bool { return c.At == day+" 01:00" })

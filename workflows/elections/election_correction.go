@@ -4,8 +4,8 @@ import (
 	"encoding/json"
 	"slices"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/election"
+	"gongzhi/internal/elections/election"
+	"gongzhi/internal/procedure"
 	"gongzhi/rules"
 	"gongzhi/workflows/caserun"
 )

@@ -3,8 +3,8 @@ package elections
 import (
 	"testing"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/election"
+	"gongzhi/internal/elections/election"
+	"gongzhi/internal/procedure"
 	wt "gongzhi/workflows/workflowtest"
 )
 

@@ -1,9 +1,9 @@
 package elections
 
 import (
-	"gongzhi/procedure"
-	"gongzhi/procedure/election"
-	"gongzhi/procedure/election/electing"
+	"gongzhi/internal/elections"
+	"gongzhi/internal/elections/election"
+	"gongzhi/internal/procedure"
 	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/gate"
 )
@@ -14,7 +14,7 @@ func announceEarlyEnd(c caserun.Case, heading func() (title, signed string)) {
 	c.EarlyEnd().SetHandler(func(c caserun.Case, o procedure.Outcome) {
 		if c.HasPosted() && o.State != election.VoidState && c.UsesNewPath(gate.ElectionEndIsAnnounced) {
 			title, signed := heading()
-			c.Post(electing.EndedNotice(title, signed, o))
+			c.Post(elections.EndedNotice(title, signed, o))
 		}
 	})
 }

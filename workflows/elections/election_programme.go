@@ -6,10 +6,10 @@ import (
 
 	"go.temporal.io/sdk/workflow"
 
-	"gongzhi/features/elections/count"
-	"gongzhi/procedure"
-	"gongzhi/procedure/election/programme"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/elections/count"
+	"gongzhi/internal/elections/programme"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
 	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/gate"
 )

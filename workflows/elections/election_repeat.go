@@ -1,11 +1,11 @@
 package elections
 
 import (
-	"gongzhi/features/elections/count"
-	"gongzhi/features/elections/electorate"
-	"gongzhi/procedure"
-	"gongzhi/procedure/election"
-	"gongzhi/procedure/election/electing"
+	"gongzhi/internal/elections"
+	"gongzhi/internal/elections/count"
+	"gongzhi/internal/elections/election"
+	"gongzhi/internal/elections/electorate"
+	"gongzhi/internal/procedure"
 	"gongzhi/workflows/caserun"
 )
 
@@ -33,7 +33,7 @@ func (c electionCase) recount(n int, kind count.Kind) procedure.Counted {
 // candidates is published.
 func (c electionCase) prepareRepeat() {
 	r := *c.facts.Repeat
-	if r.From == electing.FromCommittee {
+	if r.From == elections.FromCommittee {
 		c.repeatFromCommittee()
 		return
 	}
@@ -48,11 +48,11 @@ func (c electionCase) prepareRepeat() {
 		c.markRollIfOutdated()
 	}
 
-	if r.From == electing.FromCandidates && !c.facts.Partial {
+	if r.From == elections.FromCandidates && !c.facts.Partial {
 		c.postNotices(election.Registered, procedure.NoAnswer)
 	}
 	c.Together(func(lane caserun.Case) { c.onLane(lane).renewRoll() }, func(lane caserun.Case) {
-		if r.From == electing.FromCandidates {
+		if r.From == elections.FromCandidates {
 			c.onLane(lane).nominate()
 		}
 	})

@@ -3,10 +3,10 @@ package elections
 import (
 	"slices"
 
-	"gongzhi/features/elections/count"
-	"gongzhi/procedure"
-	"gongzhi/procedure/election"
-	"gongzhi/procedure/election/electing"
+	"gongzhi/internal/elections"
+	"gongzhi/internal/elections/count"
+	"gongzhi/internal/elections/election"
+	"gongzhi/internal/procedure"
 	"gongzhi/rules"
 	wt "gongzhi/workflows/workflowtest"
 )
@@ -40,12 +40,12 @@ func rareElectionScripts() []wt.Script {
 // repeatedElectionScripts repeat a void election from each step that a ruling can name.
 func repeatedElectionScripts(plain wt.Script) (all []wt.Script) {
 	for _, from := range []struct {
-		step     electing.Step
+		step     elections.Step
 		firstDay string
 	}{
-		{electing.FromCommittee, "2026-10-13"},
-		{electing.FromCandidates, "2026-10-30"},
-		{electing.FromVote, "2026-11-16"},
+		{elections.FromCommittee, "2026-10-13"},
+		{elections.FromCandidates, "2026-10-30"},
+		{elections.FromVote, "2026-11-16"},
 	} {
 		s := plain.WithFacts("", map[string]any{
 			"repeat": election.Repeat{From: from.step, RollFor: wt.Date("2026-11-22")},

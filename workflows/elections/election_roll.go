@@ -5,9 +5,9 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/features/elections/electorate"
-	"gongzhi/procedure"
-	"gongzhi/procedure/election"
+	"gongzhi/internal/elections/election"
+	"gongzhi/internal/elections/electorate"
+	"gongzhi/internal/procedure"
 	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/gate"
 )

@@ -6,12 +6,12 @@ import (
 	"go.temporal.io/sdk/workflow"
 
 	"gongzhi/calendar"
-	"gongzhi/features/elections/count"
-	"gongzhi/features/elections/postponement"
-	"gongzhi/procedure"
-	"gongzhi/procedure/election"
-	"gongzhi/procedure/election/committee"
-	"gongzhi/procedure/election/ruling"
+	"gongzhi/internal/elections/committee"
+	"gongzhi/internal/elections/count"
+	"gongzhi/internal/elections/election"
+	"gongzhi/internal/elections/postponement"
+	"gongzhi/internal/elections/ruling"
+	"gongzhi/internal/procedure"
 	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/gate"
 )

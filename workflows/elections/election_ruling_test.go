@@ -1,11 +1,11 @@
 package elections
 
 import (
-	"gongzhi/procedure"
-	"gongzhi/procedure/election"
-	"gongzhi/procedure/election/electing"
-	"gongzhi/procedure/election/ruling"
-	"gongzhi/procedure/party"
+	"gongzhi/internal/elections"
+	"gongzhi/internal/elections/election"
+	"gongzhi/internal/elections/party"
+	"gongzhi/internal/elections/ruling"
+	"gongzhi/internal/procedure"
 	"gongzhi/rules"
 	wt "gongzhi/workflows/workflowtest"
 )
@@ -38,7 +38,7 @@ func rulingScripts() []wt.Script {
 	play := func(name string, kind procedure.Kind, state procedure.CaseState, facts any, scenes ...wt.Scene) wt.Script {
 		f := electionFiling(func(*election.Form) {})
 		f.Kind, f.Facts = kind, wt.Marshalled(facts)
-		if kind != electing.Postponement {
+		if kind != elections.Postponement {
 			f.Parent = &procedure.Parent{Case: "XW-XJ-2026-001"}
 		}
 		return wt.Script{
@@ -51,12 +51,12 @@ func rulingScripts() []wt.Script {
 		}
 	}
 
-	fills := func(moment, stage string, by procedure.Actor, f ruling.Facts, scope electing.Scope) wt.Scene {
+	fills := func(moment, stage string, by procedure.Actor, f ruling.Facts, scope elections.Scope) wt.Scene {
 		f.Scope = scope
 		f.Ground = "count"
-		f.Partial = scope != electing.Whole
+		f.Partial = scope != elections.Whole
 		f.Day = wt.Date("2026-12-13")
-		if scope == electing.Offices {
+		if scope == elections.Offices {
 			f.Offices = []rules.Office{rules.Chair}
 		}
 		return wt.Does(moment, stage, procedure.Command{
@@ -72,12 +72,12 @@ func rulingScripts() []wt.Script {
 	own := facts(false, "")
 	refusedOnce := play(
 		"",
-		electing.Annulment,
+		elections.Annulment,
 		procedure.Completed,
 		own,
-		fills("2026-11-24 10:00", "annul", office, own, electing.Whole),
-		fills("2026-11-25 10:00", "repeat", office, own, electing.Whole),
-		fills("2026-11-26 10:00", "repeat", office, own, electing.Whole),
+		fills("2026-11-24 10:00", "annul", office, own, elections.Whole),
+		fills("2026-11-25 10:00", "repeat", office, own, elections.Whole),
+		fills("2026-11-26 10:00", "repeat", office, own, elections.Whole),
 	)
 
 	refusedOnce.ChildRefusal = "该社区的选举 XW-XJ-2026-002 尚未办结。"
@@ -125,21 +125,21 @@ func rulingScripts() []wt.Script {
 			Street: "XW-02",
 			Scenes: []wt.Scene{voided},
 		},
-		play("-dropped", electing.Annulment, procedure.Rejected, facts(true, ""),
+		play("-dropped", elections.Annulment, procedure.Rejected, facts(true, ""),
 			wt.Says("2026-11-25 10:00", "annul_district", procedure.Abandon, government)),
 		play(
 			"",
-			electing.Complaint,
+			elections.Complaint,
 			procedure.Completed,
 			low,
 			wt.Says("2026-11-25 10:00", "decide", election.Recount, office),
 			wt.Says("2026-11-26 10:00", "recount", election.Annul, office),
-			fills("2026-11-26 11:00", "annul", office, low, electing.Offices),
-			fills("2026-11-27 10:00", "repeat", office, low, electing.Offices),
+			fills("2026-11-26 11:00", "annul", office, low, elections.Offices),
+			fills("2026-11-27 10:00", "repeat", office, low, elections.Offices),
 		),
 		play(
 			"-district",
-			electing.Complaint,
+			elections.Complaint,
 			procedure.Completed,
 			high,
 			wt.Says("2026-11-25 10:00", "decide_district", election.Annul, government),
@@ -149,7 +149,7 @@ func rulingScripts() []wt.Script {
 		),
 		play(
 			"-reseated",
-			electing.Complaint,
+			elections.Complaint,
 			procedure.Completed,
 			low,
 			wt.Says("2026-11-25 10:00", "decide", election.Recount, office),
@@ -158,7 +158,7 @@ func rulingScripts() []wt.Script {
 		),
 		play(
 			"-not-reseated",
-			electing.Complaint,
+			elections.Complaint,
 			procedure.Rejected,
 			high,
 			wt.Says("2026-11-25 10:00", "decide_district", election.Recount, government),
@@ -166,17 +166,17 @@ func rulingScripts() []wt.Script {
 			wt.Says("2026-11-26 11:00", "reseat_district", procedure.Abandon, government),
 			wt.Says("2026-11-27 10:00", "decide_district", procedure.Object, government),
 		),
-		play("-dismissed", electing.Complaint, procedure.Rejected, low,
+		play("-dismissed", elections.Complaint, procedure.Rejected, low,
 			wt.Says("2026-11-25 10:00", "decide", procedure.Object, office)),
 		play(
 			"",
-			electing.Postponement,
+			elections.Postponement,
 			procedure.Completed,
 			later,
 			wt.Says("2026-11-25 10:00", "approve", procedure.Agree, government),
 			wt.Says("2026-11-26 10:00", "follow", procedure.Submit, office),
 		),
-		play("-refused", electing.Postponement, procedure.Rejected, later,
+		play("-refused", elections.Postponement, procedure.Rejected, later,
 			wt.Says("2026-11-25 10:00", "approve", procedure.Object, government)),
 	}
 }

@@ -8,11 +8,11 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	"gongzhi/features/elections/count"
-	"gongzhi/features/elections/electorate"
-	"gongzhi/procedure"
-	"gongzhi/procedure/election"
-	"gongzhi/procedure/election/electing"
+	"gongzhi/internal/elections"
+	"gongzhi/internal/elections/count"
+	"gongzhi/internal/elections/election"
+	"gongzhi/internal/elections/electorate"
+	"gongzhi/internal/procedure"
 	"gongzhi/rules"
 	wt "gongzhi/workflows/workflowtest"
 )
@@ -325,10 +325,10 @@ func TestElectorate(t *testing.T) {
 // A repeated election begins at the step that its ruling names. It has a new roll only if it begins with the committee.
 func TestElection_IsRepeatedFromTheStepOfItsRuling(t *testing.T) {
 	t.Parallel()
-	for from, want := range map[electing.Step]struct{ first, path, roll string }{
-		electing.FromCommittee:  {"2026-10-13", "committee1 method1 roll1 nomination1 ", "settle"},
-		electing.FromCandidates: {"2026-10-30", "nomination1 ", "copy"},
-		electing.FromVote:       {"2026-11-16", "final1 ", "copy"},
+	for from, want := range map[elections.Step]struct{ first, path, roll string }{
+		elections.FromCommittee:  {"2026-10-13", "committee1 method1 roll1 nomination1 ", "settle"},
+		elections.FromCandidates: {"2026-10-30", "nomination1 ", "copy"},
+		elections.FromVote:       {"2026-11-16", "final1 ", "copy"},
 	} {
 		s := family.Script("election-plain")
 		var facts election.Facts
@@ -336,7 +336,7 @@ func TestElection_IsRepeatedFromTheStepOfItsRuling(t *testing.T) {
 		facts.Repeat = &election.Repeat{From: from, RollFor: facts.Day}
 		s.Filing.Facts = wt.Marshalled(facts)
 		s.Scenes = slices.DeleteFunc(s.Scenes, func(c wt.Scene) bool { return c.At < want.first })
-		if from == electing.FromCommittee {
+		if from == elections.FromCommittee {
 			s.Scenes = append(s.Scenes,
 				wt.Refused("case.sealed", wt.Does("2026-11-01 10:00", "", wt.Withdrawing(office))))
 		}

@@ -5,10 +5,10 @@ import (
 	"slices"
 	"time"
 
-	"gongzhi/features/elections/count"
-	"gongzhi/features/elections/electorate"
-	"gongzhi/procedure"
-	"gongzhi/procedure/election/electing"
+	"gongzhi/internal/elections"
+	"gongzhi/internal/elections/count"
+	"gongzhi/internal/elections/electorate"
+	"gongzhi/internal/procedure"
 	wt "gongzhi/workflows/workflowtest"
 )
 
@@ -125,8 +125,8 @@ func (f *fakeCount) RestoreLaterBallots(context.Context, string, int) (bool, err
 }
 
 // CountMembers answers as for a committee that was elected elsewhere, unless the story says who is left.
-func (f *fakeCount) CountMembers(context.Context, string) (electing.Remaining, error) {
-	return electing.Remaining{Known: f.left > 0, Members: f.left}, nil
+func (f *fakeCount) CountMembers(context.Context, string) (elections.Remaining, error) {
+	return elections.Remaining{Known: f.left > 0, Members: f.left}, nil
 }
 
 func (f *fakeElectorate) CopyElectorate(context.Context, string, string, electorate.Place, string, time.Time) error {

@@ -4,15 +4,15 @@ import (
 	"slices"
 	"testing"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/election"
-	"gongzhi/procedure/election/byelection"
-	"gongzhi/procedure/election/departure"
-	"gongzhi/procedure/election/electing"
-	"gongzhi/procedure/election/programme"
-	"gongzhi/procedure/election/recall"
-	"gongzhi/procedure/election/ruling"
-	"gongzhi/procedure/party"
+	"gongzhi/internal/elections"
+	"gongzhi/internal/elections/byelection"
+	"gongzhi/internal/elections/departure"
+	"gongzhi/internal/elections/election"
+	"gongzhi/internal/elections/party"
+	"gongzhi/internal/elections/programme"
+	"gongzhi/internal/elections/recall"
+	"gongzhi/internal/elections/ruling"
+	"gongzhi/internal/procedure"
 	wt "gongzhi/workflows/workflowtest"
 )
 
@@ -29,9 +29,9 @@ var family = &wt.Family{
 			Intake:      byelection.Intake(nil),
 			SharedWaits: []string{election.WaitRollAnswers},
 		},
-		electing.Complaint:    {Declare: ruling.Complaints, Intake: ruling.ComplaintIntake(nil)},
-		electing.Annulment:    {Declare: ruling.Annulments, Intake: ruling.AnnulmentIntake(nil)},
-		electing.Postponement: {Declare: ruling.Postponements, Intake: ruling.PostponementIntake(nil)},
+		elections.Complaint:    {Declare: ruling.Complaints, Intake: ruling.ComplaintIntake(nil)},
+		elections.Annulment:    {Declare: ruling.Annulments, Intake: ruling.AnnulmentIntake(nil)},
+		elections.Postponement: {Declare: ruling.Postponements, Intake: ruling.PostponementIntake(nil)},
 	},
 	Scripts:          mainScripts,
 	Variants:         variants,

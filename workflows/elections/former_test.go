@@ -8,9 +8,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/election"
-	"gongzhi/procedure/party"
+	"gongzhi/internal/elections/election"
+	"gongzhi/internal/elections/party"
+	"gongzhi/internal/procedure"
 	"gongzhi/rules"
 	wt "gongzhi/workflows/workflowtest"
 )

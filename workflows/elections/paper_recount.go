@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"gongzhi/calendar"
-	"gongzhi/features/elections/count"
-	"gongzhi/procedure"
+	"gongzhi/internal/elections/count"
+	"gongzhi/internal/procedure"
 	"gongzhi/workflows/caserun"
 )
 

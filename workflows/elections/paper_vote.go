@@ -5,9 +5,9 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/features/elections/count"
-	"gongzhi/procedure"
-	"gongzhi/procedure/election"
+	"gongzhi/internal/elections/count"
+	"gongzhi/internal/elections/election"
+	"gongzhi/internal/procedure"
 	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/gate"
 )

@@ -6,9 +6,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/features/elections/count"
-	"gongzhi/procedure"
-	"gongzhi/procedure/election"
+	"gongzhi/internal/elections/count"
+	"gongzhi/internal/elections/election"
+	"gongzhi/internal/procedure"
 	"gongzhi/workflows/caserun"
 	wt "gongzhi/workflows/workflowtest"
 )

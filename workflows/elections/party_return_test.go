@@ -6,9 +6,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/party"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/elections/party"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
 	wt "gongzhi/workflows/workflowtest"
 )
 

@@ -3,8 +3,8 @@ package elections
 import (
 	"encoding/json"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/party"
+	"gongzhi/internal/elections/party"
+	"gongzhi/internal/procedure"
 	"gongzhi/rules"
 	wt "gongzhi/workflows/workflowtest"
 )

@@ -6,12 +6,12 @@ import (
 	"go.temporal.io/sdk/workflow"
 
 	"gongzhi/calendar"
-	"gongzhi/features/elections/count"
-	"gongzhi/procedure"
-	"gongzhi/procedure/election"
-	"gongzhi/procedure/election/committee"
-	"gongzhi/procedure/election/electing"
-	"gongzhi/procedure/election/recall"
+	"gongzhi/internal/elections"
+	"gongzhi/internal/elections/committee"
+	"gongzhi/internal/elections/count"
+	"gongzhi/internal/elections/election"
+	"gongzhi/internal/elections/recall"
+	"gongzhi/internal/procedure"
 	"gongzhi/rules"
 	"gongzhi/workflows/caserun"
 )
@@ -66,7 +66,7 @@ type recallCase struct {
 func newRecallCase(base caserun.Case, facts *recall.Facts) *recallCase {
 	c := &recallCase{paperVote: newPaperVote(base, recall.Count, recall.Witnesses), facts: facts}
 	c.postResult = func(j count.Judged, day calendar.Date) {
-		base.Deadlines().PostOn(day, c.notice(electing.NoticeResult, facts.ResultText(j.Counted)))
+		base.Deadlines().PostOn(day, c.notice(elections.NoticeResult, facts.ResultText(j.Counted)))
 	}
 	c.heading = func() election.Heading {
 		return election.Heading{Title: facts.Title, Community: facts.Name, Street: facts.Street}

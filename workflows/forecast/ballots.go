@@ -3,10 +3,10 @@ package forecast
 import (
 	"slices"
 
-	"gongzhi/features/elections/count"
+	"gongzhi/internal/elections/count"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // A forecast simulates a case without running its activities. This file stands in for those that count votes, and uses

@@ -3,7 +3,7 @@ package forecast
 import (
 	"go.temporal.io/sdk/workflow"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // pendingCall is a call to another system whose result the record may still show.

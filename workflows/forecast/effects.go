@@ -10,7 +10,7 @@ import (
 
 	"go.temporal.io/sdk/workflow"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // EffectsOf previews a correction of a wrong value. It replays the case's past in a simulation, applies the commands of

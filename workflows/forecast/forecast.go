@@ -22,8 +22,8 @@ import (
 
 	"gongzhi/activities"
 	"gongzhi/calendar"
-	"gongzhi/features/polls/ballot"
-	"gongzhi/procedure"
+	"gongzhi/internal/polls/ballot"
+	"gongzhi/internal/procedure"
 )
 
 // Case is the input of a simulation.

@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"gongzhi/activities"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // applyRecordedHolders replaces the assignees in plan by those that the stage had when it opened in the real case.

@@ -5,8 +5,8 @@ import (
 	"fmt"
 
 	"gongzhi/activities"
-	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
 )
 
 type planner = func(context.Context, activities.PlanRequest) (activities.Plan, error)

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
 )
 
 // timeline computes from a case's events which tasks are open and how long each step has taken.

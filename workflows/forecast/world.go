@@ -10,10 +10,10 @@ import (
 	"go.temporal.io/sdk/workflow"
 
 	"gongzhi/activities"
-	"gongzhi/features/elections/count"
-	"gongzhi/features/polls/ballot"
+	"gongzhi/internal/elections/count"
+	"gongzhi/internal/polls/ballot"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 	"gongzhi/rules"
 )
 

@@ -2,9 +2,9 @@ package interpreter
 
 import (
 	"gongzhi/calendar"
-	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/slicex"
 	"gongzhi/workflows/caserun"
 )
 

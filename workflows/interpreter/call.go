@@ -1,8 +1,8 @@
 package interpreter
 
 import (
-	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
 	"gongzhi/workflows/caserun"
 )
 

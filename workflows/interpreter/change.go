@@ -3,8 +3,8 @@ package interpreter
 import (
 	"slices"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
 )
 
 // This file handles changes that officials enter after a case has been approved, such as a new income of a household

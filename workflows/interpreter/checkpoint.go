@@ -3,8 +3,8 @@ package interpreter
 import (
 	"reflect"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
 	"gongzhi/workflows/caserun"
 )
 

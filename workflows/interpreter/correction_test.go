@@ -3,8 +3,8 @@ package interpreter_test
 import (
 	"encoding/json"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
 	wt "gongzhi/workflows/workflowtest"
 )
 

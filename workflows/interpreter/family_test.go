@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/interpreter"
 	wt "gongzhi/workflows/workflowtest"

@@ -3,8 +3,8 @@ package interpreter
 import (
 	"slices"
 
-	"gongzhi/procedure/flow"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/slicex"
 	"gongzhi/workflows/caserun"
 )
 

@@ -3,7 +3,7 @@ package interpreter
 import (
 	"encoding/json"
 
-	"gongzhi/procedure/flow"
+	"gongzhi/internal/procedure/flow"
 	"gongzhi/workflows/caserun"
 )
 

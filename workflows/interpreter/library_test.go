@@ -11,9 +11,9 @@ import (
 
 	"gongzhi/activities"
 	"gongzhi/calendar"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
 	"gongzhi/workflows/forecast"
 	"gongzhi/workflows/interpreter"
 	wt "gongzhi/workflows/workflowtest"

@@ -5,8 +5,8 @@ import (
 	"encoding/json"
 
 	"gongzhi/activities"
-	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
 	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/gate"
 )

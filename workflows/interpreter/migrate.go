@@ -3,9 +3,9 @@ package interpreter
 import (
 	"encoding/json"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/slicex"
 )
 
 // This file moves (migrates) a running case to a newer version of its definition. Package flow computes the new

@@ -13,8 +13,8 @@ import (
 	"go.temporal.io/sdk/workflow"
 	"pgregory.net/rapid"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
 	"gongzhi/test/need"
 	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/interpreter"

@@ -10,8 +10,8 @@ import (
 	"pgregory.net/rapid"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
 	"gongzhi/rules"
 	"gongzhi/test/need"
 	"gongzhi/workflows/interpreter"

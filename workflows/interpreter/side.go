@@ -3,7 +3,7 @@ package interpreter
 import (
 	"slices"
 
-	"gongzhi/procedure/flow"
+	"gongzhi/internal/procedure/flow"
 	"gongzhi/workflows/caserun"
 )
 

@@ -1,8 +1,8 @@
 package interpreter_test
 
 import (
-	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
 	wt "gongzhi/workflows/workflowtest"
 )
 

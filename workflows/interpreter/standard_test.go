@@ -4,8 +4,8 @@ import (
 	"encoding/json"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
 	wt "gongzhi/workflows/workflowtest"
 )
 

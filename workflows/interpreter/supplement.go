@@ -1,7 +1,7 @@
 package interpreter
 
 import (
-	"gongzhi/procedure/flow"
+	"gongzhi/internal/procedure/flow"
 	"gongzhi/workflows/caserun"
 )
 

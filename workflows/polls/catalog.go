@@ -3,9 +3,9 @@
 package polls
 
 import (
-	"gongzhi/procedure"
-	"gongzhi/procedure/consent"
-	"gongzhi/procedure/convention"
+	"gongzhi/internal/polls/consent"
+	"gongzhi/internal/polls/convention"
+	"gongzhi/internal/procedure"
 	"gongzhi/workflows/caserun"
 )
 

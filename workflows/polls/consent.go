@@ -3,10 +3,10 @@ package polls
 import (
 	"go.temporal.io/sdk/workflow"
 
-	"gongzhi/features/polls/ballot"
-	"gongzhi/procedure"
-	"gongzhi/procedure/consent"
-	"gongzhi/procedure/consent/polling"
+	"gongzhi/internal/polls"
+	"gongzhi/internal/polls/ballot"
+	"gongzhi/internal/polls/consent"
+	"gongzhi/internal/procedure"
 	"gongzhi/workflows/caserun"
 )
 
@@ -96,7 +96,7 @@ func (c consentCase) prepareVote() (refusal string) {
 		return "协商不成，不提交表决"
 	}
 
-	if c.facts.Has(polling.NoticeFollowsRoll) {
+	if c.facts.Has(polls.NoticeFollowsRoll) {
 		c.displayAndFreezeRoll()
 	} else {
 		c.askOrganiser(consent.Roll, requirePollReady(nil))

@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"time"
 
-	"gongzhi/features/polls/ballot"
-	"gongzhi/procedure"
-	"gongzhi/procedure/consent"
-	"gongzhi/procedure/consent/polling"
+	"gongzhi/internal/polls"
+	"gongzhi/internal/polls/ballot"
+	"gongzhi/internal/polls/consent"
+	"gongzhi/internal/procedure"
 	"gongzhi/rules"
 	"gongzhi/workflows/caserun"
 )
@@ -18,7 +18,7 @@ import (
 // displayRollAndScheme displays the roll, has the scheme submitted and announces the vote. It returns when the roll is
 // frozen and voting can begin, with the dates of the voting, or nil for a vote on an official platform.
 func (c consentCase) displayRollAndScheme() (dates *announcedDates) {
-	if c.facts.Has(polling.NoticeFollowsRoll) {
+	if c.facts.Has(polls.NoticeFollowsRoll) {
 		return c.announceAfterRoll()
 	}
 
@@ -124,7 +124,7 @@ func (c consentCase) announceUntilVoting() *announcedDates {
 			c.Fail(fmt.Errorf("the notice ends on %s, and the roll is displayed until %s", dates.Notice.Day, rollEnds))
 		}
 
-		promised = polling.VotingDaysOf(dates)
+		promised = polls.VotingDaysOf(dates)
 		if opening := c.awaitOpening(dates); opening != nil || c.IsOver() {
 			return opening
 		}
@@ -179,7 +179,7 @@ func (c consentCase) awaitNoticePeriod(dates procedure.Dates, isOutdated func() 
 // It then publishes new days, waits for the first of them and returns them. If isOutdated becomes true first, it
 // returns dates unchanged.
 func (c consentCase) postponeUntilFrozen(dates procedure.Dates, isOutdated func() bool) procedure.Dates {
-	promised := polling.VotingDaysOf(dates)
+	promised := polls.VotingDaysOf(dates)
 	c.Post(c.facts.PostponementNotice(promised.First))
 	c.Order("清册尚未确定，原定"+promised.First.Long()+"开始的表决已推迟。请办理「"+consent.RollObjections.Title+"」，确定清册",
 		c.facts.Stage(consent.RollObjections).Seat, "")
@@ -196,7 +196,7 @@ func (c consentCase) postponeUntilFrozen(dates procedure.Dates, isOutdated func(
 		return dates
 	}
 
-	c.Post(c.facts.NewDaysNotice(polling.VotingDaysOf(later)))
+	c.Post(c.facts.NewDaysNotice(polls.VotingDaysOf(later)))
 	basis := procedure.Basis{Text: "系统默认：清册确定后留出一个工作日，用于打印、送达通知信", Tag: rules.Default}
 	c.AwaitClock(c.Deadlines().AddClock("notice", "表决公告", basis, later.Notice, nil), caserun.Never)
 	return later

@@ -3,9 +3,9 @@ package polls
 import (
 	"time"
 
-	"gongzhi/features/polls/ballot"
-	"gongzhi/procedure"
-	"gongzhi/procedure/consent"
+	"gongzhi/internal/polls/ballot"
+	"gongzhi/internal/polls/consent"
+	"gongzhi/internal/procedure"
 	"gongzhi/workflows/caserun"
 )
 

@@ -3,9 +3,9 @@ package polls
 import (
 	"fmt"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/consent"
-	"gongzhi/procedure/consent/polling"
+	"gongzhi/internal/polls"
+	"gongzhi/internal/polls/consent"
+	"gongzhi/internal/procedure"
 	"gongzhi/workflows/caserun"
 )
 
@@ -36,7 +36,7 @@ func (c consentCase) holdResidentsMeeting() bool {
 // awaitPermit approves the case, starts its execution, and returns the answer of the permit stage. It returns NoAnswer
 // if the matter is only a vote without a project, or as soon as a correction makes it one.
 func (c consentCase) awaitPermit() procedure.Answer {
-	if c.facts.Has(polling.PermitAwaitsDisplay) {
+	if c.facts.Has(polls.PermitAwaitsDisplay) {
 		c.displayResidentsDecision()
 	}
 

@@ -2,8 +2,8 @@ package polls
 
 import (
 	"gongzhi/calendar"
-	"gongzhi/procedure"
-	"gongzhi/procedure/consent"
+	"gongzhi/internal/polls/consent"
+	"gongzhi/internal/procedure"
 	"gongzhi/workflows/caserun"
 )
 

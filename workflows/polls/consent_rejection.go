@@ -1,9 +1,9 @@
 package polls
 
 import (
-	"gongzhi/features/polls/ballot"
-	"gongzhi/procedure"
-	"gongzhi/procedure/consent"
+	"gongzhi/internal/polls/ballot"
+	"gongzhi/internal/polls/consent"
+	"gongzhi/internal/procedure"
 )
 
 // closeAsNotPassed closes the case as rejected. If too few took part, the vote has decided nothing, and the cause of

@@ -1,10 +1,10 @@
 package polls
 
 import (
-	"gongzhi/features/polls/ballot"
-	"gongzhi/procedure"
-	"gongzhi/procedure/consent"
-	"gongzhi/procedure/consent/polling"
+	"gongzhi/internal/polls"
+	"gongzhi/internal/polls/ballot"
+	"gongzhi/internal/polls/consent"
+	"gongzhi/internal/procedure"
 	"gongzhi/workflows/caserun"
 )
 
@@ -74,7 +74,7 @@ func (c consentCase) publishResult(t *ballot.Tally, ruled string) {
 func (c consentCase) askWitness(t ballot.Tally) procedure.Answer {
 	var by procedure.Actor
 	answer := c.Decide(consent.Witnessing, caserun.About(t.Marks), caserun.AnsweredBy(&by))
-	if answer == polling.Dispute {
+	if answer == polls.Dispute {
 		dispute := ballot.Dispute{Number: c.Filing().Case, By: by.Title(), At: c.Now()}
 		c.Write("登记监票人的异议", pollActivities.DisputePoll, nil, dispute)
 	}
@@ -85,7 +85,7 @@ func (c consentCase) askWitness(t ballot.Tally) procedure.Answer {
 // witness's answer.
 func (c consentCase) displayProvisionalResult(t ballot.Tally, witnessed procedure.Answer) {
 	text := t.ForNotice()
-	if witnessed == polling.Dispute {
+	if witnessed == polls.Dispute {
 		text += "\n" + consent.DisputedCount + "。"
 	}
 
@@ -113,7 +113,7 @@ func (c consentCase) readDeadlineOption(hasWork any) caserun.Option {
 // addWitnessCalls reads the stored count into t again, because its text says how many web voters the witness has asked
 // until now. It does nothing in a vote without that check.
 func (c consentCase) addWitnessCalls(t *ballot.Tally) {
-	if c.facts.Has(polling.CodeIsEnough) || c.facts.Platform != "" {
+	if c.facts.Has(polls.CodeIsEnough) || c.facts.Platform != "" {
 		return
 	}
 	c.Write("读取抽查结果", pollActivities.CountPoll, t, c.Filing().Case)

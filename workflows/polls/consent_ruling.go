@@ -1,10 +1,10 @@
 package polls
 
 import (
-	"gongzhi/features/polls/ballot"
-	"gongzhi/procedure"
-	"gongzhi/procedure/consent"
-	"gongzhi/procedure/consent/polling"
+	"gongzhi/internal/polls"
+	"gongzhi/internal/polls/ballot"
+	"gongzhi/internal/polls/consent"
+	"gongzhi/internal/procedure"
 	"gongzhi/workflows/caserun"
 )
 
@@ -49,7 +49,7 @@ func (c consentCase) showRuling(answer procedure.Answer, by procedure.Actor) {
 // closeAsVoid closes the case of a vote that the street has declared void.
 func (c consentCase) closeAsVoid() (procedure.Outcome, error) {
 	c.Links().ReportVote(procedure.VoteResult{Void: true})
-	if c.facts.Has(polling.WitnessSendsCountBack) {
+	if c.facts.Has(polls.WitnessSendsCountBack) {
 		return c.closeOnUpheldObjection()
 	}
 	return c.Close(consent.VoidState, "经街道认定，表决无效。同一方案可以重新表决")

@@ -5,10 +5,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/features/polls/ballot"
-	"gongzhi/procedure"
-	"gongzhi/procedure/consent"
-	"gongzhi/procedure/consent/polling"
+	"gongzhi/internal/polls"
+	"gongzhi/internal/polls/ballot"
+	"gongzhi/internal/polls/consent"
+	"gongzhi/internal/procedure"
 	wt "gongzhi/workflows/workflowtest"
 )
 
@@ -19,7 +19,7 @@ func voidScript() wt.Script {
 		wt.Says("2026-11-03 10:00", "committee-opinion", procedure.Object, wt.Director("0103")),
 		wt.Passes("2026-12-19 01:00"),
 		wt.Says("2026-12-21 09:00", "count", procedure.Submit, chair),
-		wt.Says("2026-12-21 10:00", "witness", polling.Dispute, watcher),
+		wt.Says("2026-12-21 10:00", "witness", polls.Dispute, watcher),
 		wt.Passes("2026-12-29 01:00"),
 		wt.Says("2026-12-29 09:00", "settle", consent.Refer, chair),
 		wt.Says("2026-12-30 09:00", "ruling", consent.Annul, wt.Street("XW-01")),
@@ -72,7 +72,7 @@ func TestConsent_TheStreetRulesOnAnUpheldObjection(t *testing.T) {
 		told, decision, lastNotice string
 		projects                   int
 	}{
-		"consent-void":   {"void", "本次表决无效", polling.RulingNotice, 0},
+		"consent-void":   {"void", "本次表决无效", polls.RulingNotice, 0},
 		"consent-stands": {"finish as ruled", "表决结果有效", consent.NoticeResult, 1},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -87,8 +87,8 @@ func TestConsent_TheStreetRulesOnAnUpheldObjection(t *testing.T) {
 				notices[notice.What], last = notice, notice.What
 			}
 			require.Equal(t, want.lastNotice, last)
-			require.Contains(t, notices[polling.RulingNotice].Text, want.decision)
-			require.Equal(t, "梧桐里街道", notices[polling.RulingNotice].Signed)
+			require.Contains(t, notices[polls.RulingNotice].Text, want.decision)
+			require.Equal(t, "梧桐里街道", notices[polls.RulingNotice].Signed)
 		})
 	}
 }

@@ -4,8 +4,8 @@ import (
 	"go.temporal.io/sdk/workflow"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
-	"gongzhi/procedure/convention"
+	"gongzhi/internal/polls/convention"
+	"gongzhi/internal/procedure"
 	"gongzhi/workflows/caserun"
 )
 

@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/features/polls/ballot"
-	"gongzhi/procedure"
+	"gongzhi/internal/polls/ballot"
+	"gongzhi/internal/procedure"
 	"gongzhi/rules"
 	wt "gongzhi/workflows/workflowtest"
 )

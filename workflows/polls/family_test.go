@@ -4,9 +4,9 @@ import (
 	"slices"
 	"testing"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/consent"
-	"gongzhi/procedure/convention"
+	"gongzhi/internal/polls/consent"
+	"gongzhi/internal/polls/convention"
+	"gongzhi/internal/procedure"
 	wt "gongzhi/workflows/workflowtest"
 )
 

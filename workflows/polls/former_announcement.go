@@ -3,8 +3,8 @@ package polls
 import (
 	"time"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/consent"
+	"gongzhi/internal/polls/consent"
+	"gongzhi/internal/procedure"
 	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/gate"
 )

@@ -2,8 +2,8 @@ package polls
 
 import (
 	"gongzhi/calendar"
-	"gongzhi/procedure"
-	"gongzhi/procedure/convention"
+	"gongzhi/internal/polls/convention"
+	"gongzhi/internal/procedure"
 )
 
 // This file has the steps of a convention's revision that only its earlier versions take.

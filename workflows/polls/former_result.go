@@ -2,10 +2,10 @@ package polls
 
 import (
 	"gongzhi/calendar"
-	"gongzhi/features/polls/ballot"
-	"gongzhi/procedure"
-	"gongzhi/procedure/consent"
-	"gongzhi/procedure/consent/polling"
+	"gongzhi/internal/polls"
+	"gongzhi/internal/polls/ballot"
+	"gongzhi/internal/polls/consent"
+	"gongzhi/internal/procedure"
 	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/gate"
 )
@@ -15,7 +15,7 @@ import (
 // mayCountAgain reports whether the witness and the organiser can have the count checked again. It asks the gate first,
 // because the histories of all versions hold its answer.
 func (c consentCase) mayCountAgain() bool {
-	return !c.UsesNewPath(gate.ResultIsChecked) || c.facts.Has(polling.WitnessSendsCountBack)
+	return !c.UsesNewPath(gate.ResultIsChecked) || c.facts.Has(polls.WitnessSendsCountBack)
 }
 
 // settleWithRecounts is settleResult for such a vote. counted, unless nil, replaces the first count.

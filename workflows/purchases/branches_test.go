@@ -1,9 +1,9 @@
 package purchases
 
 import (
-	"gongzhi/procedure"
-	"gongzhi/procedure/purchase"
-	"gongzhi/procedure/purchase/small"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/purchases/purchase"
+	"gongzhi/internal/purchases/small"
 	wt "gongzhi/workflows/workflowtest"
 )
 

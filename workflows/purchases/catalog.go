@@ -3,10 +3,10 @@
 package purchases
 
 import (
-	"gongzhi/procedure"
-	"gongzhi/procedure/purchase"
-	"gongzhi/procedure/purchase/grant"
-	"gongzhi/procedure/purchase/small"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/purchases/grant"
+	"gongzhi/internal/purchases/purchase"
+	"gongzhi/internal/purchases/small"
 	"gongzhi/workflows/caserun"
 )
 

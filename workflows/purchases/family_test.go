@@ -4,12 +4,12 @@ import (
 	"slices"
 	"testing"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/purchase"
-	"gongzhi/procedure/purchase/grant"
-	"gongzhi/procedure/purchase/grant/project"
-	"gongzhi/procedure/purchase/remedy"
-	"gongzhi/procedure/purchase/small"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/purchases/grant"
+	"gongzhi/internal/purchases/grant/project"
+	"gongzhi/internal/purchases/purchase"
+	"gongzhi/internal/purchases/remedy"
+	"gongzhi/internal/purchases/small"
 	wt "gongzhi/workflows/workflowtest"
 )
 

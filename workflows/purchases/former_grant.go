@@ -1,9 +1,9 @@
 package purchases
 
 import (
-	"gongzhi/procedure"
-	"gongzhi/procedure/purchase/grant"
-	"gongzhi/procedure/purchase/grant/project"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/purchases/grant"
+	"gongzhi/internal/purchases/grant/project"
 	"gongzhi/workflows/caserun"
 )
 

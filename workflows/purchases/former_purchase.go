@@ -6,14 +6,14 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
-	"gongzhi/procedure/purchase"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/purchases/purchase"
 	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/gate"
 )
 
 // This file has the steps up to the signing that only purchases of earlier versions or releases take. The differences
-// that the comments name are those of procedure/purchase/versions.go.
+// that the comments name are those of internal/purchases/purchase/versions.go.
 
 // formerProgress is what only those steps read.
 type formerProgress struct {

@@ -2,13 +2,13 @@ package purchases
 
 import (
 	"gongzhi/calendar"
-	"gongzhi/procedure"
-	"gongzhi/procedure/purchase"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/purchases/purchase"
 	"gongzhi/workflows/caserun"
 )
 
 // This file has the steps after the signing that only purchases of earlier versions or releases take. The differences
-// that the comments name are those of the files versions.go below procedure/purchase.
+// that the comments name are those of the files versions.go below internal/purchases/purchase.
 
 // withFormerFiling adds to the duties of the signing the task that files the contract, if the law requires that
 // (FilingByTask).

@@ -1,22 +1,22 @@
 package purchases
 
 import (
-	"gongzhi/procedure"
-	"gongzhi/procedure/purchase/purchasing"
-	"gongzhi/procedure/purchase/small"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/purchases"
+	"gongzhi/internal/purchases/small"
 	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/gate"
 )
 
 // This file has the steps that only small purchases of earlier versions or releases take.
 
-// formerPaidInFull is the result of a contract whose clerk has confirmed its last payment (purchasing.LedgerByHand).
+// formerPaidInFull is the result of a contract whose clerk has confirmed its last payment (purchases.LedgerByHand).
 const formerPaidInFull = "已按合同的验收结果付清款项，实付金额见合同台账"
 
 // formerEarlyCashier returns the option with which an earlier release asked the cashier before a payment was due. It
 // returns nil for every other case.
 func (c smallCase) formerEarlyCashier() []caserun.Option {
-	if c.facts.Has(purchasing.NoCashier) || c.UsesNewPath(gate.CashierIsAskedToPayOnly) {
+	if c.facts.Has(purchases.NoCashier) || c.UsesNewPath(gate.CashierIsAskedToPayOnly) {
 		return nil
 	}
 	return []caserun.Option{withCashier(c.facts)}

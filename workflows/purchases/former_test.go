@@ -6,10 +6,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/purchase"
-	"gongzhi/procedure/purchase/grant"
-	"gongzhi/procedure/purchase/grant/project"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/purchases/grant"
+	"gongzhi/internal/purchases/grant/project"
+	"gongzhi/internal/purchases/purchase"
 	wt "gongzhi/workflows/workflowtest"
 )
 

@@ -8,9 +8,9 @@ import (
 	"go.temporal.io/sdk/workflow"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
-	"gongzhi/procedure/purchase"
-	"gongzhi/procedure/purchase/grant"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/purchases/grant"
+	"gongzhi/internal/purchases/purchase"
 	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/gate"
 )

@@ -7,9 +7,9 @@ import (
 
 	"go.temporal.io/sdk/workflow"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/purchase"
-	"gongzhi/procedure/purchase/grant/project"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/purchases/grant/project"
+	"gongzhi/internal/purchases/purchase"
 	"gongzhi/rules"
 	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/gate"

@@ -8,9 +8,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/purchase"
-	"gongzhi/procedure/purchase/remedy"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/purchases/purchase"
+	"gongzhi/internal/purchases/remedy"
 	wt "gongzhi/workflows/workflowtest"
 )
 

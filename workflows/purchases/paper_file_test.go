@@ -5,9 +5,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/purchase/grant/project"
-	"gongzhi/procedure/purchase/small"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/purchases/grant/project"
+	"gongzhi/internal/purchases/small"
 	wt "gongzhi/workflows/workflowtest"
 )
 

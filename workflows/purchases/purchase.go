@@ -8,10 +8,10 @@ import (
 	"go.temporal.io/sdk/workflow"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
-	"gongzhi/procedure/purchase"
-	"gongzhi/procedure/purchase/purchasing"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/purchases"
+	"gongzhi/internal/purchases/purchase"
+	"gongzhi/internal/slicex"
 	"gongzhi/rules"
 	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/gate"
@@ -82,14 +82,14 @@ type purchaseCase struct {
 // purchaseProgress is how far a purchase has come, which decides what a challenge (质疑) or a complaint (投诉) can
 // change.
 type purchaseProgress struct {
-	intentDay       calendar.Date    // the day on which the intention was published
-	lapsed          []string         // the stages whose answers repeatLapsedReviews asks for again
-	place           int              // the place of the current candidate in the ranking, from 1
-	signing         bool             // the result is known: a 质疑 can hold it from here on
-	serving         bool             // the service has begun: a remedy leads to compensation, and nothing is undone
-	hasContract     bool             // a contract is signed, and no ruling has cancelled it
-	holds           purchasing.Holds // those of signed contracts
-	appliedRemedies map[string]bool  // by case number
+	intentDay       calendar.Date   // the day on which the intention was published
+	lapsed          []string        // the stages whose answers repeatLapsedReviews asks for again
+	place           int             // the place of the current candidate in the ranking, from 1
+	signing         bool            // the result is known: a 质疑 can hold it from here on
+	serving         bool            // the service has begun: a remedy leads to compensation, and nothing is undone
+	hasContract     bool            // a contract is signed, and no ruling has cancelled it
+	holds           purchases.Holds // those of signed contracts
+	appliedRemedies map[string]bool // by case number
 	// depositHeld is set while the deposit of a cancelled contract's supplier has not been returned.
 	depositHeld bool
 	// depositsDue is set while deposits of this round are held and no task has been opened for their return.

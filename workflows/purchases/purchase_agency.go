@@ -4,8 +4,8 @@ import (
 	"cmp"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
-	"gongzhi/procedure/purchase"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/purchases/purchase"
 	"gongzhi/workflows/caserun"
 )
 

@@ -7,8 +7,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
-	"gongzhi/procedure/purchase"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/purchases/purchase"
 	wt "gongzhi/workflows/workflowtest"
 )
 

@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
-	"gongzhi/procedure/purchase"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/purchases/purchase"
 )
 
 // A tender is often run on paper or by an agency, and entered days later. This file keeps its real days, from which

@@ -1,8 +1,8 @@
 package purchases
 
 import (
-	"gongzhi/procedure"
-	"gongzhi/procedure/purchase"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/purchases/purchase"
 )
 
 // awaitFinalPrices waits until the deadline for the suppliers' final prices. It returns early when the buyer calls for

@@ -3,8 +3,8 @@ package purchases
 import (
 	"slices"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/purchase"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/purchases/purchase"
 	wt "gongzhi/workflows/workflowtest"
 )
 

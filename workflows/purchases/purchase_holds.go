@@ -4,9 +4,9 @@ import (
 	"cmp"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
-	"gongzhi/procedure/purchase"
-	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/purchases"
+	"gongzhi/internal/purchases/purchase"
 	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/gate"
 )
@@ -21,7 +21,7 @@ func (c purchaseCase) beginHold(remedy procedure.Child) {
 	}
 
 	from := cmp.Or(remedy.HeldFrom, c.Today())
-	c.holds = append(c.holds, purchasing.Hold{From: from})
+	c.holds = append(c.holds, purchases.Hold{From: from})
 	c.tellPayers("因" + remedy.Title() + "，合同自" + from.Long() + "起暂停履行和支付，请勿付款，恢复时另行通知")
 }
 

@@ -3,8 +3,8 @@ package purchases
 import (
 	"strings"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/purchase"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/purchases/purchase"
 	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/gate"
 )

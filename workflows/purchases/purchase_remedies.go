@@ -6,9 +6,9 @@ import (
 	"go.temporal.io/sdk/workflow"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
-	"gongzhi/procedure/purchase"
-	"gongzhi/procedure/purchase/remedy"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/purchases/purchase"
+	"gongzhi/internal/purchases/remedy"
 	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/gate"
 )

@@ -6,10 +6,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/purchase"
-	"gongzhi/procedure/purchase/purchasing"
-	"gongzhi/procedure/purchase/remedy"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/purchases"
+	"gongzhi/internal/purchases/purchase"
+	"gongzhi/internal/purchases/remedy"
 	"gongzhi/rules"
 	wt "gongzhi/workflows/workflowtest"
 )
@@ -77,7 +77,7 @@ func remedyScripts() []wt.Script {
 	}
 
 	online := func(untimely bool) procedure.Filing {
-		f := remedyFiling(purchase.Challenge, purchasing.SupplierActor("91350100M000100Y43", "示例-暖阳服务", "XW-01"),
+		f := remedyFiling(purchase.Challenge, purchases.SupplierActor("91350100M000100Y43", "示例-暖阳服务", "XW-01"),
 			"2026-11-04", !untimely)
 		var facts remedy.Facts
 		err := json.Unmarshal(f.Facts, &facts)

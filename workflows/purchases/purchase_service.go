@@ -6,9 +6,9 @@ import (
 	"slices"
 	"time"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/purchase"
-	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/purchases"
+	"gongzhi/internal/purchases/purchase"
 	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/gate"
 )
@@ -96,8 +96,8 @@ func (c purchaseCase) fileContract() {
 }
 
 // withCashier returns the option that asks the street's cashier in addition to the clerk.
-func withCashier(v purchasing.Versioned) caserun.Option {
-	if v.Has(purchasing.NoCashier) {
+func withCashier(v purchases.Versioned) caserun.Option {
+	if v.Has(purchases.NoCashier) {
 		return formerClerkAlone()
 	}
 	return caserun.Beside(procedure.StreetCashier)

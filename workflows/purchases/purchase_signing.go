@@ -6,9 +6,9 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
-	"gongzhi/procedure/purchase"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/purchases/purchase"
+	"gongzhi/internal/slicex"
 	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/gate"
 )

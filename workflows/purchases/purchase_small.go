@@ -7,9 +7,9 @@ import (
 	"go.temporal.io/sdk/workflow"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
-	"gongzhi/procedure/purchase/purchasing"
-	"gongzhi/procedure/purchase/small"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/purchases"
+	"gongzhi/internal/purchases/small"
 	"gongzhi/rules"
 	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/gate"
@@ -59,7 +59,7 @@ func (c smallCase) outcomeAfter(answer procedure.Answer) (procedure.CaseState, s
 		return procedure.Completed, "合同金额 " + sum + " 元，" + overpaymentSettled
 	case !c.facts.AcceptedOn.IsZero():
 		return procedure.Completed, "验收合格，已支付 " + sum + " 元"
-	case c.facts.Has(purchasing.LedgerByHand):
+	case c.facts.Has(purchases.LedgerByHand):
 		return procedure.Completed, formerPaidInFull
 	}
 
@@ -185,11 +185,11 @@ func (c smallCase) runContract() procedure.Answer {
 func (c smallCase) performContract() procedure.Answer {
 	answer := c.Decide(small.Performance, c.formerEarlyCashier()...)
 	for answer == small.Booked {
-		c.overpaid = c.facts.PayStep == purchasing.StepRecover
+		c.overpaid = c.facts.PayStep == purchases.StepRecover
 		beside := []caserun.Option{withCashier(c.facts)}
 		// The head is asked in addition to the clerk and not instead, because the district may review in the head's
 		// place.
-		if c.facts.PayStep == purchasing.StepReview {
+		if c.facts.PayStep == purchases.StepReview {
 			beside = []caserun.Option{caserun.Beside(procedure.StreetHead), caserun.TitledForSeat(small.AwaitingReview)}
 		}
 		if c.facts.PayBy.IsZero() {

@@ -4,8 +4,8 @@ import (
 	"encoding/json"
 	"slices"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/purchase"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/purchases/purchase"
 	"gongzhi/rules"
 	wt "gongzhi/workflows/workflowtest"
 )

@@ -4,7 +4,7 @@ import (
 	"encoding/json"
 	"slices"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 	"gongzhi/workflows/caserun"
 )
 

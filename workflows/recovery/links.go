@@ -3,7 +3,7 @@ package recovery
 import (
 	"slices"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 	"gongzhi/workflows/caserun"
 )
 

@@ -4,7 +4,7 @@ import (
 	"encoding/json"
 	"slices"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // eventsMatch reports whether an emitted event equals a recorded one in what happened, apart from what the store has

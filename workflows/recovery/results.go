@@ -11,9 +11,9 @@ import (
 
 	"gongzhi/activities"
 	"gongzhi/calendar"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 	"gongzhi/workflows/caserun"
 )
 

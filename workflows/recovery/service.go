@@ -10,8 +10,8 @@ import (
 
 	"gongzhi/activities"
 	"gongzhi/calendar"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 	"gongzhi/workflows/caserun"
 )
 

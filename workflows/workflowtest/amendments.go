@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // checkAmendments tests the amendments of each procedure, which are the stages that change a decision in a running

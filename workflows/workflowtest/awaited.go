@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"slices"
 
-	"gongzhi/internal/domain/awaited"
+	"gongzhi/internal/cases/awaited"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // linkedWaits are the waits that need no deadline of their own. They wait for another case, or for an external call

@@ -15,9 +15,9 @@ import (
 	"go.temporal.io/sdk/worker"
 	"go.temporal.io/sdk/workflow"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/store/storetest"
+	"gongzhi/internal/store/storetest"
 )
 
 // This file checks that the page offers a button exactly when the workflow would accept its command. Each script is

@@ -1,6 +1,6 @@
 package workflowtest
 
-import "gongzhi/procedure"
+import "gongzhi/internal/procedure"
 
 // Commands about the whole case.
 var (

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // This file builds the steps of test scripts (scenes) that correct a mistyped value or backdate an answer. Their

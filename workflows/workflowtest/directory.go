@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // This file is the fake staff directory of the tests. It has the units and posts of an invented district.

@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // Moments returns the time of each event of a type, followed by the text that says gives for its payload. It skips

@@ -20,8 +20,8 @@ import (
 
 	"gongzhi/activities"
 	"gongzhi/calendar"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 	"gongzhi/rules"
 	"gongzhi/workflows/caserun"
 )

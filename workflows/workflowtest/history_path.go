@@ -12,7 +12,7 @@ import (
 	"go.temporal.io/api/enums/v1"
 	historypb "go.temporal.io/api/history/v1"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // This file reduces a Temporal history to the path that the case took, so that two recordings can be compared.

@@ -10,8 +10,8 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
 )
 
 // This file reads the deadlines and answers of two records of one story, and compares them for CheckLateEntry.

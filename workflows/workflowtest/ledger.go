@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // Ledger checks a case's event log for consistency. It tracks the tasks and deadlines, and notes in Faults each event

@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"sync"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // LinkedCases is a fake for the other cases that the tested one deals with. It gives numbers to the child cases that

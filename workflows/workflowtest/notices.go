@@ -5,7 +5,7 @@ import (
 	"regexp"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // placeholder matches what an unfilled template variable, a bad format verb or a zero value leaves in a text.

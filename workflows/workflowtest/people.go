@@ -1,6 +1,6 @@
 package workflowtest
 
-import "gongzhi/procedure"
+import "gongzhi/internal/procedure"
 
 // People of the sample district.
 var (

@@ -30,7 +30,7 @@ import (
 	"gongzhi/activities"
 	"gongzhi/calendar"
 	"gongzhi/internal/embedded"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 var Release = flag.String("release", Unreleased, "the release whose code this is: the folder that gets the histories")

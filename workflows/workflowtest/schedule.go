@@ -3,7 +3,7 @@ package workflowtest
 import (
 	"time"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // This file schedules commands at given moments of a test, and checks whether they are accepted.

@@ -3,7 +3,7 @@ package workflowtest
 import (
 	"encoding/json"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // Script is a test scenario that takes one path through a procedure. It is run with skipped time to produce its

@@ -12,7 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 var update = flag.Bool("update", false, "write the golden transcripts anew")

@@ -8,9 +8,9 @@ import (
 	"strings"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 func printTasks(w io.Writer, list []cases.TaskRow) {

@@ -12,7 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/platform/urlpath"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 	"gongzhi/server/servertest"
 )
 

@@ -12,8 +12,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // This file has the command `gongzhi case start`, which uploads attachments and submits the form of a new case.

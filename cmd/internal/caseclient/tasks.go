@@ -15,8 +15,8 @@ import (
 	"golang.org/x/text/width"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // This file has the commands that list the user's tasks, show one, and answer one.

@@ -19,7 +19,7 @@ import (
 	"gongzhi/internal/events"
 	"gongzhi/internal/platform/durable"
 	"gongzhi/internal/platform/retry"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // This file has the command `gongzhi case watch`. It polls the server and prints the events of one case until that ends

@@ -11,8 +11,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"gongzhi/app/installation/config"
-	"gongzhi/app/maintenance/doctor"
+	"gongzhi/internal/app/installation/config"
+	"gongzhi/internal/app/maintenance/doctor"
 	"gongzhi/internal/record"
 )
 

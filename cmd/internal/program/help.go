@@ -8,7 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"gongzhi/app/installation/config"
+	"gongzhi/internal/app/installation/config"
 )
 
 // Help says what a program's --help shows first. All other commands and settings follow as advanced.

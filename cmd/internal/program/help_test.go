@@ -7,7 +7,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/app/installation/config"
+	"gongzhi/internal/app/installation/config"
 )
 
 func TestHelpShowsTheEverydayFirstAndOmitsNothing(t *testing.T) {

@@ -12,8 +12,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"gongzhi/app/installation/config"
-	"gongzhi/app/maintenance/integrity"
+	"gongzhi/internal/app/installation/config"
+	"gongzhi/internal/app/maintenance/integrity"
 )
 
 // Main adds the command version and the help to root, runs it with a context that SIGINT and SIGTERM cancel, and

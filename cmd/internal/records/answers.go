@@ -11,7 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"gongzhi/internal/domain/table"
+	"gongzhi/internal/spreadsheet"
 )
 
 // When a spreadsheet is ambiguous, an import command prints multiple-choice questions about it, and the assumptions
@@ -61,19 +61,19 @@ func (a answerFlag) Set(text string) error {
 }
 
 // checkIDs refuses a value that its question does not offer, and warns of an ID that no question has.
-func (a answerFlag) checkIDs(warnings io.Writer, s table.Summary) error {
+func (a answerFlag) checkIDs(warnings io.Writer, s spreadsheet.Summary) error {
 	questions := slices.Concat(s.Questions, s.Assumed)
 
 	for _, id := range slices.Sorted(maps.Keys(a)) {
 		value := a[id]
-		at := slices.IndexFunc(questions, func(q table.Question) bool { return q.ID == id })
+		at := slices.IndexFunc(questions, func(q spreadsheet.Question) bool { return q.ID == id })
 		if at < 0 {
 			fmt.Fprintf(warnings, "%s：这次读表没有这一问，请核对结果。\n", answerArgument(id, value))
 			continue
 		}
 
 		q := questions[at]
-		if !slices.ContainsFunc(q.Choices, func(c table.Choice) bool { return c.Value == value }) {
+		if !slices.ContainsFunc(q.Choices, func(c spreadsheet.Choice) bool { return c.Value == value }) {
 			printQuestion(warnings, "待确认", q)
 			return fmt.Errorf("问题 %s 无“%s”选项，未导入", id, value)
 		}

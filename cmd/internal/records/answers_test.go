@@ -8,7 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/domain/table"
+	"gongzhi/internal/spreadsheet"
 )
 
 // scriptTables is the folder of the tables that the commands import.
@@ -71,8 +71,8 @@ func TestAnAnswerWithoutAQuestionIsPointedOut(t *testing.T) {
 	require.NoError(t, answers.Set("asked=new:a b,c,mistyped=a b"))
 
 	var warnings strings.Builder
-	asked := table.Question{ID: "asked", Choices: []table.Choice{{Value: "new:a b,c"}}}
-	require.NoError(t, answers.checkIDs(&warnings, table.Summary{Questions: []table.Question{asked}}))
+	asked := spreadsheet.Question{ID: "asked", Choices: []spreadsheet.Choice{{Value: "new:a b,c"}}}
+	require.NoError(t, answers.checkIDs(&warnings, spreadsheet.Summary{Questions: []spreadsheet.Question{asked}}))
 	require.Equal(t, "--answer 'mistyped=a b'：这次读表没有这一问，请核对结果。\n", warnings.String())
 }
 

@@ -10,7 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"gongzhi/internal/domain/archive"
+	"gongzhi/internal/cases/archive"
 )
 
 // This file has the commands that verify and redact a case archive, the signed zip file to which a case is exported.

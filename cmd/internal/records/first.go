@@ -12,15 +12,15 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"gongzhi/app"
 	"gongzhi/calendar"
+	"gongzhi/internal/app"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
+	"gongzhi/internal/store/stores"
 	"gongzhi/server/admin"
 	"gongzhi/server/auth"
 	"gongzhi/server/rest"
-	"gongzhi/store/stores"
 )
 
 // These commands make units and accounts by the rules of the API: for scripts, and when no administrator can sign in.

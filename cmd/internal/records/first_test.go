@@ -10,10 +10,10 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/app/installation/datadir"
+	"gongzhi/internal/app/installation/datadir"
 	"gongzhi/internal/record"
-	"gongzhi/store"
-	"gongzhi/store/stores"
+	"gongzhi/internal/store"
+	"gongzhi/internal/store/stores"
 )
 
 // installation runs commands on an empty database, and returns what they say.

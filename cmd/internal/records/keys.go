@@ -9,12 +9,12 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"gongzhi/app"
-	"gongzhi/app/installation/codec"
-	"gongzhi/app/installation/config"
-	"gongzhi/app/installation/datadir"
-	"gongzhi/app/installation/keyring"
-	"gongzhi/store/stores"
+	"gongzhi/internal/app"
+	"gongzhi/internal/app/installation/codec"
+	"gongzhi/internal/app/installation/config"
+	"gongzhi/internal/app/installation/datadir"
+	"gongzhi/internal/app/installation/keyring"
+	"gongzhi/internal/store/stores"
 )
 
 // loadSettings reads the settings from the environment, with the key file of the data folder if the

@@ -12,8 +12,8 @@ import (
 
 	"gongzhi/internal/platform/seal"
 	"gongzhi/internal/record"
-	"gongzhi/store"
-	"gongzhi/store/stores"
+	"gongzhi/internal/store"
+	"gongzhi/internal/store/stores"
 )
 
 func TestCommandsRefuseAnotherKeyUntilItIsGivenUp(t *testing.T) {

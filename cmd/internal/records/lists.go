@@ -11,13 +11,13 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"gongzhi/app"
-	"gongzhi/app/installation/keyring"
-	"gongzhi/internal/domain/lists"
+	"gongzhi/internal/app"
+	"gongzhi/internal/app/installation/keyring"
+	"gongzhi/internal/lists"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
-	"gongzhi/store/stores"
+	"gongzhi/internal/slicex"
+	"gongzhi/internal/store/stores"
 )
 
 // listCommand returns the commands that export and import a district's list of community work, as the page 清单 does.

@@ -12,10 +12,10 @@ import (
 	"github.com/spf13/cobra"
 
 	"gongzhi/internal/platform/each"
-	"gongzhi/procedure/catalog"
-	"gongzhi/procedure/slicex"
-	"gongzhi/store"
-	"gongzhi/store/stores"
+	"gongzhi/internal/procedure/catalog"
+	"gongzhi/internal/slicex"
+	"gongzhi/internal/store"
+	"gongzhi/internal/store/stores"
 )
 
 // This file has the command last-numbers. After a restore, case numbers skip ahead so that none is issued twice. An

@@ -14,15 +14,15 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"gongzhi/app"
-	"gongzhi/app/installation/config"
-	"gongzhi/app/installation/datadir"
-	"gongzhi/app/installation/keyring"
-	"gongzhi/app/maintenance/integrity"
+	"gongzhi/internal/app"
+	"gongzhi/internal/app/installation/config"
+	"gongzhi/internal/app/installation/datadir"
+	"gongzhi/internal/app/installation/keyring"
+	"gongzhi/internal/app/maintenance/integrity"
+	"gongzhi/internal/procedure/catalog"
 	"gongzhi/internal/record"
-	"gongzhi/procedure/catalog"
-	"gongzhi/store"
-	"gongzhi/store/stores"
+	"gongzhi/internal/store"
+	"gongzhi/internal/store/stores"
 )
 
 // Commands returns the maintenance commands (migrate, verify, user …). url is the default database; "" means the

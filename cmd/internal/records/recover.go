@@ -6,7 +6,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"gongzhi/app/maintenance/repair"
+	"gongzhi/internal/app/maintenance/repair"
 )
 
 // RecoverCommand returns the command that rebuilds, from the event log, the open cases that the engine has lost. run

@@ -7,7 +7,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"gongzhi/internal/record"
-	"gongzhi/store/stores"
+	"gongzhi/internal/store/stores"
 )
 
 // reorganiseCommands returns the commands that move and merge a unit. Unlike an administrator, they are not

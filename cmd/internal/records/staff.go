@@ -12,13 +12,13 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"gongzhi/app"
-	"gongzhi/app/installation/keyring"
 	"gongzhi/calendar"
-	"gongzhi/internal/domain/staff"
+	"gongzhi/internal/app"
+	"gongzhi/internal/app/installation/keyring"
 	"gongzhi/internal/record"
+	"gongzhi/internal/staff"
+	"gongzhi/internal/store/stores"
 	"gongzhi/server/admin"
-	"gongzhi/store/stores"
 )
 
 // staffCommand returns the commands that import units, people and posts from one table, as the page 批量导入 does.

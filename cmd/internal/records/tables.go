@@ -10,8 +10,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"gongzhi/internal/domain/table"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
+	"gongzhi/internal/spreadsheet"
 )
 
 // tableFile is a spreadsheet to import, with the answers that the command line gives to questions about it.
@@ -29,7 +29,7 @@ func newTableFile(c *cobra.Command, path string, content []byte, answers answerF
 }
 
 // printSummaryOrRefuse prints how a table was read, and returns an error if it has rejected rows or needs an answer.
-func (f tableFile) printSummaryOrRefuse(out io.Writer, s table.Summary) error {
+func (f tableFile) printSummaryOrRefuse(out io.Writer, s spreadsheet.Summary) error {
 	if err := f.answers.checkIDs(f.warnings, s); err != nil {
 		return err
 	}
@@ -65,8 +65,8 @@ func (f tableFile) printSummaryOrRefuse(out io.Writer, s table.Summary) error {
 }
 
 // requireAnswers prints the questions that the user has not answered, and returns an error if there are any.
-func requireAnswers(out io.Writer, questions []table.Question) error {
-	open := slicex.Filter(questions, table.Question.NeedsAnswer)
+func requireAnswers(out io.Writer, questions []spreadsheet.Question) error {
+	open := slicex.Filter(questions, spreadsheet.Question.NeedsAnswer)
 	for _, q := range open {
 		printQuestion(out, "待确认", q)
 	}
@@ -78,7 +78,7 @@ func requireAnswers(out io.Writer, questions []table.Question) error {
 }
 
 // printQuestion prints a question after a label, and its choices, each with its argument. It marks the one that holds.
-func printQuestion(out io.Writer, label string, q table.Question) {
+func printQuestion(out io.Writer, label string, q spreadsheet.Question) {
 	fmt.Fprintf(out, "%s：%s\n", label, q.Text)
 	for _, c := range q.Choices {
 		if c.Value == q.Answer {

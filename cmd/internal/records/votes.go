@@ -17,7 +17,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 	"gongzhi/verify"
 )
 

@@ -10,9 +10,9 @@ import (
 	"slices"
 
 	"gongzhi/internal/access"
-	"gongzhi/internal/domain/damage"
+	"gongzhi/internal/cases/damage"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // View is the part of an answer that says whether the reader sees only some of what the answer is about.

@@ -1,7 +1,7 @@
 // Package policy describes who may call a route. Package access enforces it.
 package policy
 
-import "gongzhi/procedure"
+import "gongzhi/internal/procedure"
 
 // Who is the audience of a route.
 type Who string

@@ -7,10 +7,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/cases"
-	"gongzhi/internal/domain/document"
-	"gongzhi/internal/domain/document/documenttest"
+	"gongzhi/internal/document"
+	"gongzhi/internal/document/documenttest"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 )
 
 // printApproval returns the text of an approval form. template is its markup.

@@ -10,10 +10,10 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
-	"gongzhi/internal/domain/document"
+	"gongzhi/internal/document"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 )
 
 // This file builds the rows of the printed approval form (审批表) that show who answered each task, when, and with

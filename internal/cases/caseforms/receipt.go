@@ -8,9 +8,9 @@ import (
 	"strconv"
 	"strings"
 
-	"gongzhi/internal/domain/document"
+	"gongzhi/internal/document"
 	"gongzhi/internal/platform/urlpath"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 //go:embed receipt.txt

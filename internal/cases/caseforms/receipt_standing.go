@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // Standing says whether the receipt of a refusal is still valid. The zero value means that it is.

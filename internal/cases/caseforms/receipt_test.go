@@ -6,8 +6,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/domain/document"
-	"gongzhi/procedure"
+	"gongzhi/internal/document"
+	"gongzhi/internal/procedure"
 )
 
 func TestACorrectedReceiptKeepsTheDayOfTheRefusal(t *testing.T) {

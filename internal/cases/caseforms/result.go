@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"gongzhi/internal/cases"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
 )
 
 // This file fills the parts of the printed approval form (审批表) that show a case's result and the changes to its

@@ -3,7 +3,7 @@ package casestest
 
 import (
 	"gongzhi/calendar"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // Procedure returns a procedure with the features that actions depend on.

@@ -9,7 +9,7 @@ import (
 
 	"gongzhi/internal/notify"
 	"gongzhi/internal/platform/retry"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // This file interprets the responses of the group chat robots of DingTalk (钉钉), WeCom (企业微信) and Feishu (飞书),

@@ -9,16 +9,16 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/consent"
-	"gongzhi/procedure/consent/polling"
+	"gongzhi/internal/polls"
+	"gongzhi/internal/polls/consent"
+	"gongzhi/internal/procedure"
 	"gongzhi/rules"
 	"gongzhi/server/admin"
 	"gongzhi/server/servertest"
 )
 
 // noFilings is the reader of an intake that finds no case, and so no earlier vote on the same scheme.
-type noFilings struct{ polling.Reads }
+type noFilings struct{ polls.Reads }
 
 // Filed finds nothing.
 func (noFilings) Filed(context.Context, string) (*procedure.Filed, error) { return nil, nil }

@@ -8,10 +8,10 @@ import (
 	"time"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/admissions/admission"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/sampleform"
-	"gongzhi/procedure"
-	"gongzhi/procedure/admission"
 	"gongzhi/test/sim"
 )
 

@@ -5,9 +5,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/admission"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/admissions/admission"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
 	"gongzhi/test/sim"
 )
 

@@ -9,10 +9,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	admissionapi "gongzhi/features/admissions/api"
-	"gongzhi/features/admissions/burden"
-	"gongzhi/procedure"
-	"gongzhi/procedure/admission"
+	"gongzhi/internal/admissions/admission"
+	"gongzhi/internal/admissions/burden"
+	"gongzhi/internal/procedure"
+	"gongzhi/server/admissions"
 	"gongzhi/test/filetest"
 	"gongzhi/test/sim"
 )
@@ -28,7 +28,7 @@ func writeFigures(f burden.Figures) string {
 
 // requireLedger requires that a reader's page has exactly these rows, that the cases of each row add up to it, and that
 // the export has the same rows.
-func requireLedger(t *testing.T, reader *sim.Actor, query string, want ledgerRows) (view admissionapi.BurdenView) {
+func requireLedger(t *testing.T, reader *sim.Actor, query string, want ledgerRows) (view admissions.BurdenView) {
 	t.Helper()
 	reader.Get("/reports/burden?" + query).Must().Into(&view)
 	shown := ledgerRows{"": writeFigures(view.Total)}
@@ -40,7 +40,7 @@ func requireLedger(t *testing.T, reader *sim.Actor, query string, want ledgerRow
 	require.Equal(t, want, shown)
 
 	for unit, row := range want {
-		var list admissionapi.BurdenCases
+		var list admissions.BurdenCases
 		reader.Get("/reports/burden/cases?" + query + "&row=" + unit).Must().Into(&list)
 		var sum burden.Figures
 		for _, c := range list.Items {
@@ -174,9 +174,9 @@ func TestTheBurdenLedgerCountsWhatWasDone(t *testing.T) {
 }
 
 // ledgerEntry returns what the only case of the district adds to the ledger of this year.
-func ledgerEntry(t *testing.T, w *sim.World) admissionapi.BurdenCase {
+func ledgerEntry(t *testing.T, w *sim.World) admissions.BurdenCase {
 	t.Helper()
-	var list admissionapi.BurdenCases
+	var list admissions.BurdenCases
 	w.Actor(sim.SocialWorkOffice, procedure.AdmissionOffice).Get("/reports/burden/cases").Must().Into(&list)
 	require.Len(t, list.Items, 1)
 	return list.Items[0]

@@ -3,9 +3,9 @@ package admissions
 import (
 	"slices"
 
+	"gongzhi/internal/admissions/admission"
 	"gongzhi/internal/cases"
-	"gongzhi/procedure"
-	"gongzhi/procedure/admission"
+	"gongzhi/internal/procedure"
 	"gongzhi/test/sim"
 )
 

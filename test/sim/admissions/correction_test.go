@@ -6,11 +6,11 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/admissions/refusal"
 	"gongzhi/internal/cases"
-	"gongzhi/internal/domain/payments"
-	"gongzhi/procedure"
-	"gongzhi/procedure/refusal"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/payments"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
 	"gongzhi/test/sim"
 )
 

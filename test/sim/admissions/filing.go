@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/sampleform"
-	"gongzhi/procedure"
 	"gongzhi/test/sim"
 )
 

@@ -4,9 +4,9 @@ import (
 	"maps"
 	"slices"
 
+	"gongzhi/internal/admissions/admission"
 	"gongzhi/internal/cases"
-	"gongzhi/procedure"
-	"gongzhi/procedure/admission"
+	"gongzhi/internal/procedure"
 	"gongzhi/test/sim"
 )
 

@@ -12,7 +12,7 @@ import (
 
 	"gongzhi/internal/cases"
 	"gongzhi/internal/notify"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 	"gongzhi/test/sim"
 )
 

@@ -12,11 +12,11 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	admissionapi "gongzhi/features/admissions/api"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/notify"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
+	"gongzhi/server/admissions"
 	"gongzhi/test/sim"
 )
 
@@ -91,8 +91,8 @@ func (m meeting) enter(by *sim.Actor, c *sim.Case, answer procedure.Answer, more
 	return by.Do(http.MethodPut, "/cases/"+c.Number+"/meeting-result", body)
 }
 
-func (m meeting) read(by *sim.Actor, c *sim.Case, query string) (found admissionapi.MeetingItem) {
-	var sheet admissionapi.MeetingSheet
+func (m meeting) read(by *sim.Actor, c *sim.Case, query string) (found admissions.MeetingItem) {
+	var sheet admissions.MeetingSheet
 	by.Get("/meeting" + query).Must().Into(&sheet)
 	for _, item := range sheet.Items {
 		if item.Number == c.Number {
@@ -102,7 +102,7 @@ func (m meeting) read(by *sim.Actor, c *sim.Case, query string) (found admission
 	return found
 }
 
-func (m meeting) confirmRead(by *sim.Actor, item admissionapi.MeetingItem) *sim.Response {
+func (m meeting) confirmRead(by *sim.Actor, item admissions.MeetingItem) *sim.Response {
 	defer m.w.Observe()
 	return by.Post("/cases/"+item.Number+"/meeting-result/confirm", sim.Object{"fingerprint": item.Entry.Fingerprint})
 }

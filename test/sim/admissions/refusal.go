@@ -5,8 +5,8 @@ import (
 	"strings"
 	"time"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/refusal"
+	"gongzhi/internal/admissions/refusal"
+	"gongzhi/internal/procedure"
 	"gongzhi/test/sim"
 )
 

@@ -10,12 +10,12 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	admissionapi "gongzhi/features/admissions/api"
+	"gongzhi/internal/admissions/refusal"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/platform/urlpath"
-	"gongzhi/procedure"
-	"gongzhi/procedure/refusal"
+	"gongzhi/internal/procedure"
+	"gongzhi/server/admissions"
 	"gongzhi/test/filetest"
 	"gongzhi/test/sim"
 )
@@ -315,7 +315,7 @@ func TestTheBurdenLedgerCountsRefusalsByWhoHandedTheWorkDown(t *testing.T) {
 		stopped := refuse(w, "0101", sim.StatisticsBureau)
 		sim.SendAnswer(stopped, "response", refusal.Stop, sim.Reply{}).Must()
 
-		var whole admissionapi.BurdenView
+		var whole admissions.BurdenView
 		office.Get("/reports/burden?" + year).Must().Into(&whole)
 		require.Equal(t, 4, whole.Refusals.Total.InForce)
 		names := map[string]string{}
@@ -336,9 +336,9 @@ func TestTheBurdenLedgerCountsRefusalsByWhoHandedTheWorkDown(t *testing.T) {
 			view := requireLedger(t, reader, year, ledgerRows{"": "0 0 0 0 0 0 0 0 0"}).Refusals
 
 			shown, listed := map[string]string{}, map[string]string{}
-			for _, row := range append(view.Assigners, admissionapi.BurdenRefusalRow{Name: "合计", Figures: view.Total}) {
+			for _, row := range append(view.Assigners, admissions.BurdenRefusalRow{Name: "合计", Figures: view.Total}) {
 				shown[row.Name] = fmt.Sprint(row.Figures.InForce, row.Figures.SetAside)
-				var list admissionapi.BurdenCases
+				var list admissions.BurdenCases
 				reader.Get("/reports/burden/cases?" + year + "&row=" + row.Unit).Must().Into(&list)
 				var valid, overruled int
 				for _, r := range list.Refusals {

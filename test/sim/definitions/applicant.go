@@ -5,8 +5,8 @@ import (
 	"maps"
 	"slices"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
 	"gongzhi/server/residents"
 	"gongzhi/test/sim"
 )

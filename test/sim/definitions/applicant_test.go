@@ -6,8 +6,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/sampleform"
-	"gongzhi/procedure"
 	"gongzhi/server/residents"
 	"gongzhi/test/sim"
 )

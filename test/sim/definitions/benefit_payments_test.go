@@ -10,8 +10,8 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
 	"gongzhi/server/definitions"
 	"gongzhi/test/sim"
 )

@@ -9,8 +9,8 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
-	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
 	"gongzhi/rules/identity"
 	"gongzhi/server/definitions"
 	"gongzhi/test/sim"

@@ -6,11 +6,11 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/domain/personal"
 	"gongzhi/internal/notify"
+	"gongzhi/internal/personal"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/sampleform"
-	"gongzhi/procedure"
 	"gongzhi/test/sim"
 )
 

@@ -9,8 +9,8 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
-	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
 	"gongzhi/server/definitions"
 	"gongzhi/server/residents"
 	"gongzhi/test/sim"

@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/cases"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 	"gongzhi/server/definitions"
 	"gongzhi/test/sim"
 )

@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"gongzhi/internal/cases"
-	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
 	"gongzhi/server/residents"
 	"gongzhi/test/sim"
 )

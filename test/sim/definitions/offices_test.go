@@ -7,9 +7,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/notify"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
 	"gongzhi/rules/identity"
 	"gongzhi/server/definitions"
 	"gongzhi/test/sim"

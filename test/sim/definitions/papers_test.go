@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/cases"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 	"gongzhi/server/caseapi"
 	"gongzhi/server/residents"
 	"gongzhi/test/sim"

@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
 	"gongzhi/rules"
 	"gongzhi/server/definitions"
 	"gongzhi/test/sim"

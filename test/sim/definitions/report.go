@@ -4,9 +4,9 @@ import (
 	"slices"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
 	"gongzhi/server/residents"
 	"gongzhi/test/sim"
 )

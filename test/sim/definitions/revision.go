@@ -4,8 +4,8 @@ import (
 	"encoding/json"
 	"slices"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
 )
 
 // maxVersions bounds how often a world publishes one definition, which costs more than a case.

@@ -1,7 +1,7 @@
 package definitions
 
 import (
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 	"gongzhi/server/residents"
 	"gongzhi/test/sim"
 )

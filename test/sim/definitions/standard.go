@@ -6,10 +6,10 @@ import (
 	"slices"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 	"gongzhi/server/definitions"
 	"gongzhi/test/sim"
 	"gongzhi/test/sim/memengine"

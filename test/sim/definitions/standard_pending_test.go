@@ -8,16 +8,16 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/slicex"
 	"gongzhi/server/definitions"
 	"gongzhi/test/sim"
 )
 
 // publishPaidElsewhere publishes the subsistence allowance as districts have copied it before it had a paying stage.
 func publishPaidElsewhere(t *testing.T, w *sim.World) procedure.Kind {
-	file, err := os.ReadFile("../../../procedure/flow/library/released/10/subsistence.yaml")
+	file, err := os.ReadFile("../../../internal/procedure/flow/library/released/10/subsistence.yaml")
 	require.NoError(t, err)
 	today := draftBound(w, "subsistence")
 	bureau := today.Definition.Stage("readjust_check").Who.Units[0]

@@ -11,8 +11,8 @@ import (
 
 	"gongzhi/activities"
 	"gongzhi/calendar"
-	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
 	"gongzhi/test/sim"
 )
 

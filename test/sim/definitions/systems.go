@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
 	"gongzhi/server/connections"
 	"gongzhi/test/sim"
 )

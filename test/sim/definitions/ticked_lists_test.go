@@ -13,10 +13,10 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
-	"gongzhi/internal/domain/document/documenttest"
+	"gongzhi/internal/document/documenttest"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 	"gongzhi/rules/identity"
 	"gongzhi/server/caseapi"
 	"gongzhi/test/filetest"

@@ -1,8 +1,8 @@
 package definitions
 
 import (
-	"gongzhi/procedure"
-	"gongzhi/procedure/flow"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
 	"gongzhi/rules"
 	"gongzhi/test/sim"
 )

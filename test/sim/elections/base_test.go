@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	electionapi "gongzhi/features/elections/api"
+	"gongzhi/server/elections"
 	"gongzhi/test/sim"
 )
 
@@ -64,7 +64,7 @@ func TestElection_ByRepresentativesCountsThemAndNotTheRoll(t *testing.T) {
 		require.False(t, e.isToldOfWrongBase())
 		require.Equal(t, 45, strings.Count(e.Paper("voter_cards", ""), "姓名："))
 		require.NotContains(t, e.Paper("register", "", VoterName(44)), VoterName(45))
-		var roll electionapi.ElectorateView
+		var roll elections.ElectorateView
 		e.Street.Get("/elections/" + e.Number + "/roll").Into(&roll)
 		require.EqualValues(t, []int64{GroupedVoters, 45}, []int64{int64(roll.Voters), roll.Representatives})
 
@@ -74,7 +74,7 @@ func TestElection_ByRepresentativesCountsThemAndNotTheRoll(t *testing.T) {
 		}
 		handOut("00045").Must()
 		e.Refused(handOut("00046"), "electorate.handout", "不是已公布的居民代表")
-		var found []electionapi.TableVoter
+		var found []elections.TableVoter
 		e.Organiser.Get("/elections/" + e.Number + "/ballots/1/voters?text=46").Into(&found)
 		require.Contains(t, found[0].Refusal, "不是已公布的居民代表")
 		require.Equal(t, 45, e.Board().Ballots[0].Came.Voters)
@@ -91,7 +91,7 @@ func TestElection_RepresentativeWhoIsStruckOffLeavesTheBaseByANotice(t *testing.
 		e.untilRepresentativesRoll()
 		e.Submit("roll", sim.Object{"representatives": residentNames(0, 45)})
 		e.fromRollToMeeting()
-		var struck electionapi.CorrectionView
+		var struck elections.CorrectionView
 		e.Organiser.Post("/elections/"+e.Number+"/roll/corrections",
 			sim.Object{"strike": []string{"00001"}, "why": "去世"}).Into(&struck)
 		e.W.Observe()

@@ -5,14 +5,14 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	electionapi "gongzhi/features/elections/api"
+	"gongzhi/server/elections"
 	"gongzhi/test/sim"
 )
 
 func TestElection_TheBoardShowsABallotThatFailedByOneVoter(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
 		e.UntilPoll("一站")
-		require.Equal(t, electionapi.QuorumView{
+		require.Equal(t, elections.QuorumView{
 			Voters:  1000,
 			Basis:   "收回的选票",
 			Share:   "0.00%",
@@ -22,17 +22,17 @@ func TestElection_TheBoardShowsABallotThatFailedByOneVoter(t *testing.T) {
 		}, *e.Row().Quorum)
 		e.Vote(500, map[string]int{"主甲": 400})
 		row := e.Row()
-		require.Equal(t, electionapi.BallotOutcome{State: "failed", Label: "选举不成立"}, *row.Outcome)
+		require.Equal(t, elections.BallotOutcome{State: "failed", Label: "选举不成立"}, *row.Outcome)
 		require.Equal(t, "failed", row.Parts[3].State)
 		require.Equal(t, []string{"failed", "held", "held"}, e.states("vote", "second_ballot", "handover"))
 		require.Equal(t, []string{"500", "50.00%", "501", "1", "选举不成立"},
 			e.LastCells("投票率", "参加投票", "投票率", "至少须参加", "还差（人）", "本场结果"))
 		require.Equal(t, []string{"2026-11-22 没有成立", "选举不成立"}, e.LastCells("进度", "投票、计票，当场公布结果", "投票结果"))
-		require.Equal(t, electionapi.StreetTotal{
+		require.Equal(t, elections.StreetTotal{
 			Street:    "合计",
 			Elections: 1,
 			Failed:    1,
-			Turnouts: []electionapi.ModeTurnout{
+			Turnouts: []elections.ModeTurnout{
 				{Mode: "all_voters", Label: "全体有选举权的居民", Voters: 1000, Took: 500, Share: "50.00%"},
 			},
 		}, e.Totals().Total)
@@ -59,7 +59,7 @@ func TestElection_NobodyIsShownAsElectedBeforeTheWitnessConfirms(t *testing.T) {
 		require.True(t, result.Confirmed)
 		members := result.Offices[2]
 		require.Equal(t, []int64{251, 0, 1}, []int64{members.Need, members.Votes[2].Missing, members.Votes[3].Missing})
-		require.Equal(t, electionapi.BallotOutcome{State: "decided", Label: "当选 5 人"}, *e.Row().Outcome)
+		require.Equal(t, elections.BallotOutcome{State: "decided", Label: "当选 5 人"}, *e.Row().Outcome)
 		require.Equal(t, []string{"1", "50.10%"}, e.LastCells("街道合计", "已选出", "投票率（全体有选举权的居民）"))
 		e.To("2026-12-03")
 		require.Equal(t, []string{"done", "skipped"}, e.states("vote", "second_ballot"))
@@ -91,11 +91,11 @@ func TestElection_ASecondBallotIsDoneOnlyOnceItIsHeld(t *testing.T) {
 		require.Equal(t, []string{"done"}, e.states("second_ballot"))
 		require.Equal(t, []string{"2026-12-04 已办"}, e.LastCells("进度", "另行选举的最后一天"))
 		require.NotContains(t, readRoster(t, e.Street), "尚缺")
-		require.Equal(t, electionapi.StreetTotal{
+		require.Equal(t, elections.StreetTotal{
 			Street:    "合计",
 			Elections: 1,
 			Decided:   1,
-			Turnouts: []electionapi.ModeTurnout{
+			Turnouts: []elections.ModeTurnout{
 				{Mode: "all_voters", Label: "全体有选举权的居民", Voters: 1000, Took: 600, Share: "60.00%"},
 			},
 		}, e.Totals().Total)

@@ -6,9 +6,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	electionapi "gongzhi/features/elections/api"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
+	"gongzhi/server/elections"
 	"gongzhi/test/sim"
 )
 
@@ -20,7 +20,7 @@ func briefRows(table procedure.BriefTable) []string {
 func TestTypistsWitnessAndStreetAreEachShownTheirPartOfACount(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
 		waitingFor := func(by *sim.Actor) []string {
-			var now electionapi.VotingNow
+			var now elections.VotingNow
 			by.Get("/elections/voting").Must().Into(&now)
 			require.Len(t, sim.DutiesOf(by), len(now.Communities[0].SecondEntries))
 			return now.Communities[0].SecondEntries

@@ -7,11 +7,11 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	electionapi "gongzhi/features/elections/api"
+	"gongzhi/internal/elections/byelection"
+	"gongzhi/internal/elections/election"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/sampleform"
-	"gongzhi/procedure"
-	"gongzhi/procedure/election"
-	"gongzhi/procedure/election/byelection"
+	"gongzhi/server/elections"
 	"gongzhi/test/sim"
 	"gongzhi/workflows/background"
 )
@@ -142,9 +142,9 @@ func TestEarlierSteps_AnElectionShowsATypedBirthToAllItsReaders(t *testing.T) {
 		e.Do(e.Street, "review", "agree", nil)
 		sim.ReadPaper(t, other, e.Case, "election.filing", "1969年7月")
 
-		var committees electionapi.Committees
+		var committees elections.Committees
 		other.Get("/committees").Must().Into(&committees)
-		require.Equal(t, electionapi.Ages{AgeSum: 57, AgeKnown: 1}, committees.Total.Ages)
+		require.Equal(t, elections.Ages{AgeSum: 57, AgeKnown: 1}, committees.Total.Ages)
 	})
 }
 

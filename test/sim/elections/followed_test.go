@@ -6,11 +6,11 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	electionapi "gongzhi/features/elections/api"
+	"gongzhi/server/elections"
 	"gongzhi/test/sim"
 )
 
-func (e *ScriptedElection) readRollView() (v electionapi.ElectorateView) {
+func (e *ScriptedElection) readRollView() (v elections.ElectorateView) {
 	e.Organiser.Get("/elections/" + e.Number + "/roll").Into(&v)
 	return v
 }

@@ -7,8 +7,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	electionapi "gongzhi/features/elections/api"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
+	"gongzhi/server/elections"
 	"gongzhi/test/sim"
 )
 
@@ -34,7 +34,7 @@ func TestMobileBox_HasNamedVotersAndIsNoPlace(t *testing.T) {
 		require.NotContains(t, e.Paper("register", "&id=1-2", first), other)
 
 		table := "/elections/" + e.Number + "/ballots/1/voters"
-		var found []electionapi.TableVoter
+		var found []elections.TableVoter
 		e.Organiser.Get(table + "?text=00001").Into(&found)
 		require.Equal(t, []string{"东箱"}, found[0].Served)
 		e.Refused(e.Organiser.Do(http.MethodPut, table+"/00001", sim.Object{"station": "一站"}),

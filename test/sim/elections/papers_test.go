@@ -9,8 +9,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/domain/document/documenttest"
-	"gongzhi/procedure"
+	"gongzhi/internal/document/documenttest"
+	"gongzhi/internal/procedure"
 	"gongzhi/test/sim"
 )
 

@@ -7,8 +7,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	electionapi "gongzhi/features/elections/api"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
+	"gongzhi/server/elections"
 	"gongzhi/test/sim"
 )
 
@@ -216,7 +216,7 @@ func TestElection_PeopleAreLinesOfTheRoll(t *testing.T) {
 		script.To("2026-11-22")
 		require.Equal(t, []string{"王芳（00002）", "委乙", "委丙", "委戊", "委甲"},
 			script.Board().Ballots[0].Contests[2].Candidates)
-		var table []electionapi.TableVoter
+		var table []elections.TableVoter
 		script.Witness.Get("/elections/" + script.Number + "/ballots/1/voters?text=王芳").Into(&table)
 		var agents []string
 		for _, v := range table {
@@ -284,7 +284,7 @@ func TestElection_ACandidateRunsNoPartOfIt(t *testing.T) {
 			"station": "一站",
 			"count":   sim.Object{"issued": 9, "returned": 9, "offices": []sim.Object{}},
 		}))
-		var seen electionapi.ElectionBoard
+		var seen elections.ElectionBoard
 		candidate.Get("/elections/" + e.Number).Into(&seen)
 		require.False(t, seen.May.Enter)
 		require.True(t, e.Board().May.Enter)

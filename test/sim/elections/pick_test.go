@@ -5,7 +5,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/features/elections/electorate"
+	"gongzhi/internal/elections/electorate"
 	"gongzhi/test/sim"
 )
 

@@ -8,16 +8,16 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	electionapi "gongzhi/features/elections/api"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
+	"gongzhi/server/elections"
 	"gongzhi/test/sim"
 )
 
 // findDueDirector returns the entry of a community's director in the administrator's list of due changes.
-func findDueDirector(w *sim.World, community string) (post electionapi.DuePost, isListed bool) {
-	var due electionapi.DuePosts
+func findDueDirector(w *sim.World, community string) (post elections.DuePost, isListed bool) {
+	var due elections.DuePosts
 	w.Admin.Get("/elections/posts").Must().Into(&due)
-	i := slices.IndexFunc(due.Items, func(p electionapi.DuePost) bool {
+	i := slices.IndexFunc(due.Items, func(p elections.DuePost) bool {
 		return p.Community == community && p.Role == procedure.CommunityDirector
 	})
 	if i < 0 {
@@ -27,7 +27,7 @@ func findDueDirector(w *sim.World, community string) (post electionapi.DuePost, 
 }
 
 // seatDirector gives a due post to the elected person, and ends it for the former holders.
-func seatDirector(w *sim.World, post electionapi.DuePost) *sim.Actor {
+func seatDirector(w *sim.World, post elections.DuePost) *sim.Actor {
 	former := w.Holders(post.Community, post.Role)
 	chair := w.Appoint(post.Community, post.Role)
 	chair.Name = post.Elected

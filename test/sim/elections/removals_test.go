@@ -7,10 +7,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	electionapi "gongzhi/features/elections/api"
 	"gongzhi/internal/cases"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
+	"gongzhi/server/elections"
 	"gongzhi/test/sim"
 )
 
@@ -73,7 +73,7 @@ func TestRemovals_TheStreetIsWarnedOfAQuorumThatOnlyAShrunkRollMeets(t *testing.
 func TestRemovals_AStruckVoterIsNamedAndCanObjectUntilThePoll(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
 		path := func(more string) string { return "/elections/" + e.Number + "/roll" + more }
-		read := func(by *sim.Actor) (v electionapi.ElectorateView) {
+		read := func(by *sim.Actor) (v elections.ElectorateView) {
 			by.Get(path("")).Into(&v)
 			return v
 		}
@@ -168,7 +168,7 @@ func TestRemovals_AMistypedElectionDayIsMovedBack(t *testing.T) {
 				if e.At("nomination") {
 					e.UntilFinal(ScriptedPeople(ScriptedNames...))
 				}
-				var roll electionapi.ElectorateView
+				var roll elections.ElectorateView
 				e.Street.Get("/elections/" + e.Number + "/roll").Into(&roll)
 				require.True(t, roll.Settled)
 

@@ -8,8 +8,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	electionapi "gongzhi/features/elections/api"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
+	"gongzhi/server/elections"
 	"gongzhi/test/sim"
 )
 
@@ -35,7 +35,7 @@ func TestElection_SizeOfAPaperRollChangesWithANotice(t *testing.T) {
 func TestElection_NomineeWhoIsStruckOffIsNoCandidate(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
 		e.UntilNominationOnRoll("李明", "委丁")
-		strike := func(no string) (v electionapi.CorrectionView) {
+		strike := func(no string) (v elections.CorrectionView) {
 			e.Organiser.Post("/elections/"+e.Number+"/roll/corrections",
 				sim.Object{"strike": []string{no}, "why": "迁出"}).Into(&v)
 			return v

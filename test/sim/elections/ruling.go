@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"gongzhi/calendar"
-	electionapi "gongzhi/features/elections/api"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
+	"gongzhi/server/elections"
 	"gongzhi/test/sim"
 )
 
@@ -213,8 +213,8 @@ func driveRuling(c *sim.Case) sim.Driver {
 }
 
 // lastBallot returns the last ballot of the election that a ruling is about.
-func lastBallot(w *sim.World, f rulingForm) electionapi.ElectionBallot {
-	var board electionapi.ElectionBoard
+func lastBallot(w *sim.World, f rulingForm) elections.ElectionBallot {
+	var board elections.ElectionBoard
 	w.Auditor.Get("/elections/" + f.Election).Into(&board)
 	return board.Ballots[len(board.Ballots)-1]
 }
@@ -286,9 +286,9 @@ func reseatRunnerUp(c *sim.Case, t *sim.Turn, f rulingForm) {
 		return
 	}
 
-	isSeated := func(b electionapi.ElectionBallot, name string) bool {
+	isSeated := func(b elections.ElectionBallot, name string) bool {
 		return b.Result != nil &&
-			slices.ContainsFunc(b.Result.Seated, func(s electionapi.SeatView) bool { return s.Name == name })
+			slices.ContainsFunc(b.Result.Seated, func(s elections.SeatView) bool { return s.Name == name })
 	}
 
 	for _, contest := range b.Contests {
@@ -331,10 +331,10 @@ func correctRollSize(c *sim.Case, t *sim.Turn, f rulingForm) {
 // checkUnseated: no result of the election seats anybody whom a ruling has unseated.
 func checkUnseated(c *sim.Case, f rulingForm) {
 	w := c.W
-	var board electionapi.ElectionBoard
+	var board elections.ElectionBoard
 	streetOfficeOf(w, f.Community).Get("/elections/" + f.Election).Into(&board)
 	for _, b := range board.Ballots {
-		if b.Result != nil && slices.ContainsFunc(b.Result.Seated, func(s electionapi.SeatView) bool {
+		if b.Result != nil && slices.ContainsFunc(b.Result.Seated, func(s elections.SeatView) bool {
 			return f.Scope == "whole" || slices.Contains(f.Winners, s.Name)
 		}) {
 			c.Failf("ruling.seated", "%s still seats %v", f.Election, b.Result.Seated)
@@ -345,7 +345,7 @@ func checkUnseated(c *sim.Case, f rulingForm) {
 // checkPostponed: the term ends on the approved day.
 func checkPostponed(c *sim.Case, f rulingForm) {
 	w := c.W
-	var terms electionapi.TermList
+	var terms elections.TermList
 	streetOfficeOf(w, f.Communities[0]).Get("/terms").Into(&terms)
 	for _, t := range terms.Items {
 		if slices.Contains(f.Communities, t.Community) && t.Ends != f.Until.String() {

@@ -11,10 +11,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	electionapi "gongzhi/features/elections/api"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/sampleform"
-	"gongzhi/procedure"
+	"gongzhi/server/elections"
 	"gongzhi/test/sim"
 )
 
@@ -135,7 +135,7 @@ func (e *ScriptedElection) LastNotice(title string) string {
 	return texts[len(texts)-1]
 }
 
-func (e *ScriptedElection) Board() (b electionapi.ElectionBoard) {
+func (e *ScriptedElection) Board() (b elections.ElectionBoard) {
 	e.Street.Get("/elections/" + e.Number).Into(&b)
 	return b
 }

@@ -7,8 +7,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	electionapi "gongzhi/features/elections/api"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
+	"gongzhi/server/elections"
 	"gongzhi/test/sim"
 )
 
@@ -17,7 +17,7 @@ func (e *ScriptedElection) StrikeFirst() string {
 	e.W.Advance(e.W.Now().Add(time.Hour))
 	e.Organiser.Post("/elections/"+e.Number+"/roll/corrections",
 		sim.Object{"strike": []string{"00001"}, "why": "重复登记"}).Must()
-	var roll electionapi.ElectorateView
+	var roll elections.ElectorateView
 	e.Organiser.Get("/elections/" + e.Number + "/roll").Into(&roll)
 	return roll.Struck[0].Key
 }
@@ -46,7 +46,7 @@ func (e *ScriptedElection) Preselect() {
 
 // Choices are the sorted names in one of the lists that the form offers.
 func (e *ScriptedElection) Choices(list string) (names []string) {
-	var all electionapi.FormChoices
+	var all elections.FormChoices
 	e.Organiser.Get("/elections/" + e.Number + "/choices").Into(&all)
 	for _, c := range all.Lists[list] {
 		names = append(names, c.Name)

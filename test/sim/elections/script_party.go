@@ -1,7 +1,7 @@
 package elections
 
 import (
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 	"gongzhi/test/sim"
 )
 

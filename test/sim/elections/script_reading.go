@@ -8,23 +8,23 @@ import (
 	"github.com/stretchr/testify/require"
 	"github.com/xuri/excelize/v2"
 
-	electionapi "gongzhi/features/elections/api"
-	"gongzhi/internal/domain/document/documenttest"
+	"gongzhi/internal/document/documenttest"
 	"gongzhi/internal/platform/urlpath"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
+	"gongzhi/server/elections"
 	"gongzhi/test/sim"
 )
 
 // Row is the election's row on the street's board.
-func (e *ScriptedElection) Row() electionapi.ElectionRow {
-	var page struct{ Items []electionapi.ElectionRow }
+func (e *ScriptedElection) Row() elections.ElectionRow {
+	var page struct{ Items []elections.ElectionRow }
 	e.Street.Get("/elections").Into(&page)
 	require.Len(e.T, page.Items, 1)
 	return page.Items[0]
 }
 
-func (e *ScriptedElection) Totals() (t electionapi.ElectionTotals) {
+func (e *ScriptedElection) Totals() (t elections.ElectionTotals) {
 	e.Street.Get("/elections/totals").Into(&t)
 	return t
 }

@@ -9,10 +9,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	electionapi "gongzhi/features/elections/api"
 	"gongzhi/internal/cases"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
+	"gongzhi/server/elections"
 	"gongzhi/test/sim"
 )
 
@@ -340,7 +340,7 @@ func TestStations_PapersAndTheTableFollowTheGroups(t *testing.T) {
 			"only the second station needs a second row of 正")
 
 		table := "/elections/" + e.Number + "/ballots/1/voters"
-		var found []electionapi.TableVoter
+		var found []elections.TableVoter
 		e.Organiser.Get(table + "?text=101").Into(&found)
 		require.Equal(t, "二站", found[0].Station)
 		require.Equal(t, []string{"二站"}, found[0].Served)

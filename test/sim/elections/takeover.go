@@ -3,7 +3,7 @@ package elections
 import (
 	"fmt"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 	"gongzhi/test/sim"
 )
 

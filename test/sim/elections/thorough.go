@@ -5,7 +5,7 @@ import (
 	"net/http"
 	"slices"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 	"gongzhi/test/sim"
 )
 

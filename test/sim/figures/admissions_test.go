@@ -2,7 +2,7 @@ package figures_test
 
 import (
 	"gongzhi/calendar"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 	"gongzhi/test/sim"
 )
 

@@ -13,10 +13,10 @@ import (
 	"github.com/xuri/excelize/v2"
 
 	"gongzhi/calendar"
-	"gongzhi/features/purchases/contracts"
-	purchasestore "gongzhi/features/purchases/store"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/purchases/contracts"
+	purchasestore "gongzhi/internal/purchases/store"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 	"gongzhi/rules"
 	"gongzhi/test/filetest"
 	"gongzhi/test/sim"

@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/domain/document/documenttest"
+	"gongzhi/internal/document/documenttest"
 	"gongzhi/internal/record"
 )
 

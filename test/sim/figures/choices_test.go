@@ -7,8 +7,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	pollapi "gongzhi/features/polls/api"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
+	"gongzhi/server/polls"
 	"gongzhi/test/sim"
 )
 
@@ -21,7 +21,7 @@ func TestTheTableOfChoicesEqualsARecount(t *testing.T) {
 		c := openVoteOfFiveOwners(w, director)
 		require.Contains(t, sim.NoticeTexts(c, "vote")[0], "可能报送住房城乡建设主管部门")
 
-		var letters pollapi.Letters
+		var letters polls.Letters
 		director.Post("/polls/"+c.Number+"/letters", sim.Object{}).Must().Into(&letters)
 		for i, choice := range []string{"yes", "no", "yes", "abstain"} {
 			w.Stranger("owner").Post("/vote/cast", sim.Object{"code": letters.Items[i].Code, "choice": choice}).Must()

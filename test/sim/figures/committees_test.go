@@ -14,9 +14,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	electionapi "gongzhi/features/elections/api"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 	"gongzhi/rules/identity"
+	electionapi "gongzhi/server/elections"
 	"gongzhi/test/sim"
 	"gongzhi/test/sim/elections"
 )

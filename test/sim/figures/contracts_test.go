@@ -12,8 +12,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	purchasestore "gongzhi/features/purchases/store"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
+	purchasestore "gongzhi/internal/purchases/store"
 	"gongzhi/test/sim"
 	"gongzhi/test/sim/purchases"
 )

@@ -6,8 +6,8 @@ import (
 	"github.com/stretchr/testify/require"
 	"github.com/xuri/excelize/v2"
 
-	"gongzhi/internal/domain/formtable"
-	"gongzhi/procedure"
+	"gongzhi/internal/cases/formtable"
+	"gongzhi/internal/procedure"
 	"gongzhi/test/filetest"
 	"gongzhi/test/sim"
 	"gongzhi/test/sim/definitions"

@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 	"gongzhi/server/reporting"
 	"gongzhi/test/sim"
 )

@@ -5,7 +5,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 	"gongzhi/server/reporting"
 	"gongzhi/test/sim"
 )

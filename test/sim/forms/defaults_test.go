@@ -14,9 +14,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/catalog"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/catalog"
 	"gongzhi/test/sim"
 )
 

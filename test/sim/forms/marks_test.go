@@ -20,10 +20,10 @@ import (
 
 	"gongzhi/internal/apiclient"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/catalog"
 	"gongzhi/internal/required"
-	"gongzhi/procedure"
-	"gongzhi/procedure/catalog"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 	"gongzhi/test/sim"
 )
 

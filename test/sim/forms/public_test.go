@@ -16,8 +16,8 @@ import (
 
 	"gongzhi/internal/cases"
 	"gongzhi/internal/platform/urlpath"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
 	"gongzhi/test/sim"
 )
 

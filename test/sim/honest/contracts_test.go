@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	purchaseapi "gongzhi/features/purchases/api"
+	purchaseapi "gongzhi/server/purchases"
 	"gongzhi/test/sim"
 	"gongzhi/test/sim/purchases"
 )

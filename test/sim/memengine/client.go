@@ -13,7 +13,7 @@ import (
 	"go.temporal.io/sdk/client"
 	"go.temporal.io/sdk/testsuite"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 var (

@@ -9,8 +9,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/catalog"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/catalog"
 	"gongzhi/server/residents"
 	"gongzhi/test/sim"
 	"gongzhi/test/sim/elections"

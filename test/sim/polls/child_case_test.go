@@ -8,9 +8,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/notify"
-	"gongzhi/procedure"
-	"gongzhi/procedure/consent/polling"
-	"gongzhi/procedure/flow"
+	"gongzhi/internal/polls"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
 	"gongzhi/test/sim"
 	"gongzhi/test/sim/definitions"
 )
@@ -42,7 +42,7 @@ func TestAResidentsCaseWaitsForARealVote(t *testing.T) {
 		require.Equal(t, "费用由业主分摊", unfit.Form()["effect"])
 		require.Equal(t, director.User, unfit.Case.Initiator)
 		terms := (&consentPoll{Case: unfit}).poll().Terms
-		require.Equal(t, polling.Versions.Latest(), terms.Version)
+		require.Equal(t, polls.Versions.Latest(), terms.Version)
 		require.True(t, terms.WithholdAreas && terms.Options.ExcludeParking, "it has the defaults of any new vote")
 		require.EqualValues(t, mandatesPerAgent, terms.Proxies)
 		require.Contains(t, definitions.FollowCode(w.Stranger("resident"), w.Library().Codes[c.Number]).Sentence,

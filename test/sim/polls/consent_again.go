@@ -1,14 +1,14 @@
 package polls
 
 import (
-	pollapi "gongzhi/features/polls/api"
-	"gongzhi/features/polls/ballot"
+	"gongzhi/internal/polls/ballot"
+	"gongzhi/server/polls"
 	"gongzhi/test/sim"
 )
 
 // takeEarlierRoll takes over the first earlier roll that is offered, and reports whether there was one.
 func (p *consentPoll) takeEarlierRoll() bool {
-	var offers struct{ Items []pollapi.EarlierRoll }
+	var offers struct{ Items []polls.EarlierRoll }
 	p.organiser().Get("/polls/" + p.Number + "/roll/earlier").Into(&offers)
 	if len(offers.Items) == 0 || !offers.Items[0].Allowed {
 		return false

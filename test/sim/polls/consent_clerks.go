@@ -4,9 +4,9 @@ import (
 	"slices"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/polls/consent"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/consent"
 	"gongzhi/test/sim"
 )
 

@@ -1,8 +1,8 @@
 package polls
 
 import (
-	"gongzhi/features/polls/ballot"
-	"gongzhi/procedure"
+	"gongzhi/internal/polls/ballot"
+	"gongzhi/internal/procedure"
 	"gongzhi/test/sim"
 )
 

@@ -5,12 +5,12 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/features/polls/ballot"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/polls"
+	"gongzhi/internal/polls/ballot"
+	"gongzhi/internal/polls/consent"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/consent"
-	"gongzhi/procedure/consent/polling"
 	"gongzhi/test/sim"
 )
 
@@ -144,7 +144,7 @@ func TestAWitnessWhoDisagreesTakesTheResultToTheStreet(t *testing.T) {
 		const reason = "3-1-302 的纸质票未录入"
 		p := voteAtWitness(w)
 		require.False(t, sim.SendAnswer(p.Case, "witness", consent.Recount, sim.Reply{Opinion: reason}).OK())
-		sim.SendAnswer(p.Case, "witness", polling.Dispute, sim.Reply{Opinion: reason}).Must()
+		sim.SendAnswer(p.Case, "witness", polls.Dispute, sim.Reply{Opinion: reason}).Must()
 		page := string(w.Stranger("neighbour").Get("//gs/" + p.Number).Body)
 		require.Contains(t, page, "监票人对计票有异议。票数不作更改，结果是否有效须由街道决定")
 		require.NotContains(t, page, reason)

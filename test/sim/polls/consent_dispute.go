@@ -3,8 +3,8 @@ package polls
 import (
 	"strings"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/consent/polling"
+	"gongzhi/internal/polls"
+	"gongzhi/internal/procedure"
 	"gongzhi/test/sim"
 )
 
@@ -16,7 +16,7 @@ func (p *consentPoll) answerWitness(t *sim.Turn) {
 		p.objectAsWitness()
 	}
 	if p.W.Chance(15) {
-		t.Answer = polling.Dispute
+		t.Answer = polls.Dispute
 	}
 }
 
@@ -32,7 +32,7 @@ func (p *consentPoll) objectAsWitness() {
 }
 
 func (p *consentPoll) isDisputed() bool {
-	return sim.LastStageAnswers(p.Case)["witness"] == polling.Dispute
+	return sim.LastStageAnswers(p.Case)["witness"] == polls.Dispute
 }
 
 // isContested reports whether only the street can make the result final.

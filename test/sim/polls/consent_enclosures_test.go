@@ -8,12 +8,12 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	pollapi "gongzhi/features/polls/api"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/platform/urlpath"
-	"gongzhi/procedure"
-	"gongzhi/procedure/consent"
+	"gongzhi/internal/polls/consent"
+	"gongzhi/internal/procedure"
+	"gongzhi/server/polls"
 	"gongzhi/test/sim"
 )
 
@@ -34,7 +34,7 @@ func TestVotersOpenThePlanThatAClerkHasDrafted(t *testing.T) {
 		body["preparation"] = draft
 		sim.Act(organiser, sim.OpenTask(p.Case, "scheme").ID, body).Must()
 
-		var page pollapi.PublicPoll
+		var page polls.PublicPoll
 		neighbour.Get("/public/polls/" + p.Number).Into(&page)
 		require.Equal(t, frozen, page.FrozenOn)
 		notice := p.Notices[len(p.Notices)-1].Text

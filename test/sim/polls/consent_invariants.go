@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"gongzhi/features/polls/ballot"
-	"gongzhi/procedure"
+	"gongzhi/internal/polls/ballot"
+	"gongzhi/internal/procedure"
 	"gongzhi/test/sim"
 )
 

@@ -6,8 +6,8 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
-	"gongzhi/procedure"
-	"gongzhi/procedure/consent/polling"
+	"gongzhi/internal/polls"
+	"gongzhi/internal/procedure"
 	"gongzhi/test/sim"
 )
 
@@ -95,7 +95,7 @@ func (p *consentPoll) checkPeriods() {
 
 	residents := p.rule().kind == residentsVote
 	if residents {
-		if !p.has(polling.NoticeFollowsRoll) {
+		if !p.has(polls.NoticeFollowsRoll) {
 			least["roll"] = residentsRollDays
 		}
 		least["vote"] = residentsNoticeDays
@@ -121,7 +121,7 @@ func (p *consentPoll) checkPeriods() {
 			p.checkDayBetween(displays.Until["roll"])
 		case stage == "settle", what == "result":
 			displays.RequireOver("provisional", e)
-		case residents && p.has(polling.PermitAwaitsDisplay) &&
+		case residents && p.has(polls.PermitAwaitsDisplay) &&
 			(stage == "permit" || (e.Type == procedure.CaseClosed && p.Case.Case.State == procedure.Completed)):
 			displays.RequireOver("result", e)
 		}
@@ -138,7 +138,7 @@ func (p *consentPoll) requireFrozenBefore(voting time.Time) {
 // checkDayBetween holds that the roll was frozen before the vote opened, and that a whole day lay between the vote and
 // both displays, where these ran side by side.
 func (p *consentPoll) checkDayBetween(rollUntil calendar.Date) {
-	if p.has(polling.NoticeFollowsRoll) {
+	if p.has(polls.NoticeFollowsRoll) {
 		return
 	}
 

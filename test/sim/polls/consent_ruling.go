@@ -3,8 +3,8 @@ package polls
 import (
 	"strings"
 
-	"gongzhi/features/polls/ballot"
-	"gongzhi/procedure"
+	"gongzhi/internal/polls/ballot"
+	"gongzhi/internal/procedure"
 	"gongzhi/test/sim"
 )
 

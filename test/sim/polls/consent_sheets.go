@@ -5,8 +5,8 @@ import (
 	"strings"
 	"time"
 
-	"gongzhi/features/polls/ballot"
-	"gongzhi/procedure"
+	"gongzhi/internal/polls/ballot"
+	"gongzhi/internal/procedure"
 	"gongzhi/test/sim"
 )
 

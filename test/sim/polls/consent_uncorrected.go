@@ -1,7 +1,7 @@
 package polls
 
 import (
-	"gongzhi/procedure/consent"
+	"gongzhi/internal/polls/consent"
 	"gongzhi/test/sim"
 )
 

@@ -4,8 +4,8 @@ import (
 	"maps"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
-	"gongzhi/procedure/convention"
+	"gongzhi/internal/polls/convention"
+	"gongzhi/internal/procedure"
 	"gongzhi/test/sim"
 )
 

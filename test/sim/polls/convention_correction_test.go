@@ -5,8 +5,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/convention"
+	"gongzhi/internal/polls/convention"
+	"gongzhi/internal/procedure"
 	"gongzhi/test/sim"
 )
 

@@ -5,8 +5,8 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
-	"gongzhi/procedure"
-	"gongzhi/procedure/convention"
+	"gongzhi/internal/polls/convention"
+	"gongzhi/internal/procedure"
 	"gongzhi/test/sim"
 )
 

@@ -10,7 +10,7 @@ import (
 
 	"gongzhi/internal/cases"
 	"gongzhi/internal/platform/urlpath"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 	"gongzhi/test/sim"
 )
 

@@ -10,8 +10,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/cases"
-	"gongzhi/procedure"
-	"gongzhi/procedure/consent"
+	"gongzhi/internal/polls/consent"
+	"gongzhi/internal/procedure"
 	"gongzhi/test/sim"
 )
 

@@ -9,10 +9,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	pollapi "gongzhi/features/polls/api"
-	"gongzhi/procedure"
-	"gongzhi/procedure/consent"
-	"gongzhi/procedure/convention"
+	"gongzhi/internal/polls/consent"
+	"gongzhi/internal/polls/convention"
+	"gongzhi/internal/procedure"
+	"gongzhi/server/polls"
 	"gongzhi/test/sim"
 )
 
@@ -72,7 +72,7 @@ func TestOnlyALargerChangeRestartsTheDisplayOfARollThatPrecedesItsNotice(t *test
 		displayRoll(p)
 		first := *p.Waiting("roll").Until
 		warnsOfRestart := func(areas ...int64) bool {
-			var report pollapi.RollReport
+			var report polls.RollReport
 			p.organiser().Upload("/polls/"+p.Number+"/roll/check", nil, writeHomes(w, areas...).upload()).Into(&report)
 			return report.RestartsDisplay
 		}

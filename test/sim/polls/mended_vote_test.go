@@ -5,13 +5,13 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	pollapi "gongzhi/features/polls/api"
-	"gongzhi/procedure"
-	"gongzhi/procedure/consent"
+	"gongzhi/internal/polls/consent"
+	"gongzhi/internal/procedure"
+	"gongzhi/server/polls"
 	"gongzhi/test/sim"
 )
 
-func readPublicPoll(p *consentPoll) (page pollapi.PublicPoll) {
+func readPublicPoll(p *consentPoll) (page polls.PublicPoll) {
 	p.W.Stranger("neighbour").Get("/public/polls/" + p.Number).Into(&page)
 	return page
 }
@@ -107,7 +107,7 @@ func TestAMistypedNumberIsNoDiscardedBallot(t *testing.T) {
 		passWait(p.Case, "notice")
 		p.W.Advance(p.W.Now().AddDate(0, 0, 1))
 		discarded := func() int64 {
-			var board pollapi.Board
+			var board polls.Board
 			p.organiser().Get("/polls/" + p.Number).Into(&board)
 			return board.Sheets.SetAside
 		}

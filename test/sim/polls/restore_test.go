@@ -14,7 +14,7 @@ import (
 
 	"gongzhi/internal/events"
 	"gongzhi/internal/record"
-	"gongzhi/store"
+	"gongzhi/internal/store"
 	"gongzhi/test/sim"
 )
 

@@ -7,12 +7,12 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	pollapi "gongzhi/features/polls/api"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
+	"gongzhi/server/polls"
 	"gongzhi/test/sim"
 )
 
-func readBoard(p *consentPoll) (board pollapi.Board) {
+func readBoard(p *consentPoll) (board polls.Board) {
 	p.organiser().Get("/polls/" + p.Number).Into(&board)
 	return board
 }

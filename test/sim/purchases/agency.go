@@ -3,7 +3,7 @@ package purchases
 import (
 	"slices"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 	"gongzhi/test/sim"
 )
 

@@ -6,8 +6,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/procedure"
-	"gongzhi/procedure/purchase"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/purchases/purchase"
 	"gongzhi/test/sim"
 )
 

@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
-	"gongzhi/procedure/purchase"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/purchases/purchase"
 	"gongzhi/test/sim"
 )
 

@@ -9,9 +9,9 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/sampleform"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 	"gongzhi/test/sim"
 )
 

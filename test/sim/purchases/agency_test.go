@@ -10,8 +10,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	purchaseapi "gongzhi/features/purchases/api"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
+	"gongzhi/server/purchases"
 	"gongzhi/test/sim"
 )
 
@@ -140,7 +140,7 @@ func TestAgencyConductsTheTalksOfALot(t *testing.T) {
 			"points": {"资格条件过高。"},
 		}))
 		script.W.Observe()
-		var letters []purchaseapi.SupplierLetter
+		var letters []purchases.SupplierLetter
 		agent.Get(path + "/letters").Into(&letters)
 		require.Len(t, letters, 1)
 		script.Refused(agent.Post(path+"/letters/"+letters[0].ID, sim.Object{}), "letter.forbidden")

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 	"gongzhi/test/sim"
 )
 

@@ -10,13 +10,13 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/app"
-	"gongzhi/app/installation/config"
-	"gongzhi/app/maintenance/integrity"
 	"gongzhi/internal/apiclient"
-	"gongzhi/procedure"
-	"gongzhi/store"
-	"gongzhi/store/storetest"
+	"gongzhi/internal/app"
+	"gongzhi/internal/app/installation/config"
+	"gongzhi/internal/app/maintenance/integrity"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/store"
+	"gongzhi/internal/store/storetest"
 	"gongzhi/test/pgtest"
 	"gongzhi/test/sim"
 )

@@ -8,9 +8,9 @@ import (
 	"slices"
 	"strings"
 
-	purchaseapi "gongzhi/features/purchases/api"
 	"gongzhi/internal/apiclient"
-	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/internal/purchases"
+	purchaseapi "gongzhi/server/purchases"
 	"gongzhi/test/sim"
 )
 
@@ -111,7 +111,7 @@ func (m *committeeTurn) decideSigns(online []*sim.Supplier) {
 		return phoneOf(m.W, s) != sharedPhone
 	})
 
-	shown := slices.ContainsFunc(m.view.Signs, func(s purchasing.Sign) bool {
+	shown := slices.ContainsFunc(m.view.Signs, func(s purchases.Sign) bool {
 		return strings.HasPrefix(s.Key, "phone")
 	})
 	if want := len(sharing) > 1 && !m.view.Standings.Informal; shown != want {
@@ -153,8 +153,8 @@ func (m *committeeTurn) invite(name string, form sim.Object) *expertBrowser {
 }
 
 func (m *committeeTurn) stored() (form struct {
-	Sheets   []purchasing.Sheet
-	Replaced []purchasing.Replacement
+	Sheets   []purchases.Sheet
+	Replaced []purchases.Replacement
 }) {
 	m.W.Observe()
 	raw, _ := json.Marshal(m.Case.Form()) // it was JSON
@@ -171,7 +171,7 @@ func (m *committeeTurn) scoreOnline(judge string) {
 			return s["expert"] == judge && (s["bidder"] == b.Label || s["bidder"] == b.Code)
 		})
 		switch {
-		case b.Status == purchasing.BidUnqualified:
+		case b.Status == purchases.BidUnqualified:
 		case at < 0:
 			marks = append(marks, "")
 		default:
@@ -204,7 +204,7 @@ func (m *committeeTurn) scoreOnline(judge string) {
 		}
 		stored := m.stored().Sheets
 		for _, s := range own {
-			want := purchasing.Sheet{
+			want := purchases.Sheet{
 				Expert: judge,
 				Bidder: fmt.Sprint(s["bidder"]),
 				Marks:  fmt.Sprint(s["marks"]),
@@ -237,8 +237,8 @@ func (m *committeeTurn) replaceMember() {
 
 	m.checks = append(m.checks, func() {
 		stored := m.stored()
-		if !slices.Contains(stored.Replaced, purchasing.Replacement{Name: name, Why: "中途生病"}) ||
-			slices.ContainsFunc(stored.Sheets, func(s purchasing.Sheet) bool { return s.Expert == name }) {
+		if !slices.Contains(stored.Replaced, purchases.Replacement{Name: name, Why: "中途生病"}) ||
+			slices.ContainsFunc(stored.Sheets, func(s purchases.Sheet) bool { return s.Expert == name }) {
 			m.Failf("committee.replaced", "%s was replaced, and the report has %v", name, stored)
 		}
 	})

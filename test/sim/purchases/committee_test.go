@@ -8,11 +8,11 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	purchaseapi "gongzhi/features/purchases/api"
-	"gongzhi/features/purchases/committee"
-	"gongzhi/procedure"
-	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/purchases"
+	"gongzhi/internal/purchases/committee"
 	"gongzhi/rules"
+	purchaseapi "gongzhi/server/purchases"
 	"gongzhi/test/sim"
 )
 
@@ -140,7 +140,7 @@ func TestExpertsScoreThroughLinks(t *testing.T) {
 		var decided purchaseapi.Evaluation
 		head.Get(path).Into(&decided)
 		b := decided.Standings.Bidders[0]
-		require.Equal(t, purchasing.MemberMarks{
+		require.Equal(t, purchases.MemberMarks{
 			Expert: "评一",
 			Marks:  []string{"45", "30"},
 			Total:  "75",
@@ -149,7 +149,7 @@ func TestExpertsScoreThroughLinks(t *testing.T) {
 		require.Equal(t, "false 19.27 71.00 90.27 1",
 			fmt.Sprint(b.Sheets[1].Online, " ", b.PriceScore, " ", b.OtherScore, " ", b.Total, " ", b.Rank))
 		require.Equal(t, typed.Signs[0].Text, decided.Signs[0].Text)
-		require.Equal(t, purchasing.Cleared, decided.Signs[0].Decision)
+		require.Equal(t, purchases.Cleared, decided.Signs[0].Decision)
 		require.Equal(t, "链接过期", decided.Members[0].Reissued)
 		history := decided.Members[0].History
 		require.Equal(t, []string{"评一", "打分"}, []string{history[len(history)-1].By, history[len(history)-1].What})

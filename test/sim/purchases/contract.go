@@ -6,9 +6,9 @@ import (
 	"strings"
 
 	"gongzhi/calendar"
-	"gongzhi/features/purchases/contracts"
-	"gongzhi/procedure"
-	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/purchases"
+	"gongzhi/internal/purchases/contracts"
 	"gongzhi/test/sim"
 )
 
@@ -301,7 +301,7 @@ func (l *ledger) write(kind string, entry sim.Object, doubtful bool) bool {
 	}
 
 	if !r.OK() {
-		isHeld := r.Problem.Code == purchasing.CodeHeld
+		isHeld := r.Problem.Code == purchases.CodeHeld
 		l.isPaymentHeld = l.isPaymentHeld || isHeld
 		if !doubtful && !isHeld {
 			l.w.Fatalf("refused.contract."+kind, l.number, "%v is valid: %s", entry, r)

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 
-	"gongzhi/features/purchases/contracts"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/purchases/contracts"
 	"gongzhi/rules"
 	"gongzhi/test/sim"
 )

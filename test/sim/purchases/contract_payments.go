@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 	"gongzhi/test/sim"
 )
 

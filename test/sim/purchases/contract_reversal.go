@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 	"gongzhi/test/sim"
 )
 

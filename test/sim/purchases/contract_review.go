@@ -2,7 +2,7 @@ package purchases
 
 import (
 	"gongzhi/calendar"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 	"gongzhi/test/sim"
 )
 

@@ -3,7 +3,7 @@ package purchases
 import (
 	"testing"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 	"gongzhi/test/sim"
 )
 

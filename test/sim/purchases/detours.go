@@ -1,7 +1,7 @@
 package purchases
 
 import (
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 	"gongzhi/test/sim"
 )
 

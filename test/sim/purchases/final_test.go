@@ -11,9 +11,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	purchaseapi "gongzhi/features/purchases/api"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/sampleform"
-	"gongzhi/procedure"
+	"gongzhi/server/purchases"
 	"gongzhi/test/sim"
 )
 
@@ -124,7 +124,7 @@ func TestTalksWithFinalPricesAndAChallenge(t *testing.T) {
 		mustPage(script.firms[1].Upload(path+"/letter", map[string]string{"about": "outcome", "points": "业绩不实。"},
 			sim.File{Field: "files", Name: "证据.txt", Content: []byte("合同复印件")}))
 		world.Observe()
-		var letters []purchaseapi.SupplierLetter
+		var letters []purchases.SupplierLetter
 		script.Clerk().Get("/cases/" + script.C.Number + "/letters").Into(&letters)
 		challenge := world.Case(letters[0].Case)
 		require.Equal(t, "证据.txt", challenge.Filing.Attachments[0].Name)

@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
-	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/purchases"
 	"gongzhi/test/sim"
 )
 
@@ -227,7 +227,7 @@ func (p *projectRun) passed(stage string) {
 	switch stage {
 	case "agreement":
 		proposal, signed := p.call.at(f.Place), p.W.Today()
-		if f.From.Before(cmp.Or(f.SignedOn, signed)) && !hasDoubt(p.Case, purchasing.CodeBegunUnsigned) {
+		if f.From.Before(cmp.Or(f.SignedOn, signed)) && !hasDoubt(p.Case, purchases.CodeBegunUnsigned) {
 			p.Failf("project.served-before-signing", "signed on %s for a project from %s, without a doubt", signed, f.From)
 		}
 		p.book = &ledger{

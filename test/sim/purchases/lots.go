@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"gongzhi/calendar"
-	purchaseapi "gongzhi/features/purchases/api"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
+	"gongzhi/server/purchases"
 	"gongzhi/test/sim"
 )
 
@@ -198,7 +198,7 @@ func (p *purchaseRun) checkLots() {
 	if !p.divided() || p.rounds == 0 || !p.At("change") || p.gaveUpLots() {
 		return
 	}
-	var rows []purchaseapi.PurchaseLot
+	var rows []purchases.PurchaseLot
 	p.W.Auditor.Get("/cases/" + p.Number + "/lots").Into(&rows)
 
 	var sum int64

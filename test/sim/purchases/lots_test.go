@@ -11,9 +11,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	purchaseapi "gongzhi/features/purchases/api"
 	"gongzhi/internal/cases"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
+	"gongzhi/server/purchases"
 	"gongzhi/test/sim"
 )
 
@@ -24,7 +24,7 @@ func twoLots() []sim.Object {
 	}
 }
 
-func (s *ScriptedTender) lots() (rows []purchaseapi.PurchaseLot, own []*sim.Case) {
+func (s *ScriptedTender) lots() (rows []purchases.PurchaseLot, own []*sim.Case) {
 	s.Clerk().Get("/cases/" + s.C.Number + "/lots").Into(&rows)
 	for _, row := range rows {
 		own = append(own, s.W.Case(row.Case))

@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/cases"
-	"gongzhi/internal/domain/document/documenttest"
+	"gongzhi/internal/document/documenttest"
 	"gongzhi/internal/record"
 	"gongzhi/server/caseapi"
 	"gongzhi/test/sim"

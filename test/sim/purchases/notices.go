@@ -6,9 +6,9 @@ import (
 	"strings"
 
 	"gongzhi/calendar"
-	purchaseapi "gongzhi/features/purchases/api"
 	"gongzhi/internal/cases"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
+	"gongzhi/server/purchases"
 	"gongzhi/test/sim"
 )
 
@@ -20,7 +20,7 @@ func (p *purchaseRun) placeNotice() {
 		return
 	}
 
-	var before, after purchaseapi.CasePlacements
+	var before, after purchases.CasePlacements
 	if r := clerkOf(p.Case).Get(path); r.OK() {
 		r.Into(&before)
 	}

@@ -6,12 +6,12 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	purchaseapi "gongzhi/features/purchases/api"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
+	"gongzhi/server/purchases"
 	"gongzhi/test/sim"
 )
 
-func (s *ScriptedTender) placements() (list purchaseapi.CasePlacements) {
+func (s *ScriptedTender) placements() (list purchases.CasePlacements) {
 	s.Clerk().Get("/cases/" + s.C.Number + "/placements").Into(&list)
 	return list
 }

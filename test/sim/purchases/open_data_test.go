@@ -7,8 +7,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/features/purchases/contracts"
-	"gongzhi/features/purchases/contracts/ocdstest"
+	"gongzhi/internal/purchases/contracts"
+	"gongzhi/internal/purchases/contracts/ocdstest"
 	"gongzhi/test/sim"
 )
 

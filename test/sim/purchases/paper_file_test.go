@@ -6,8 +6,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
-	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/purchases"
 	"gongzhi/test/sim"
 )
 
@@ -60,7 +60,7 @@ func TestSmall_ARepairWithAContractKeepsItsApprovalsAndItsDisplay(t *testing.T) 
 
 		s.enterLate(c, "signing", "submit", signed,
 			sim.Object{"signed_on": signed.String(), "provider_code": ScriptedFirms[0].Code})
-		require.True(t, hasDoubt(c, purchasing.CodeSignedUnapproved))
-		require.True(t, hasDoubt(c, purchasing.CodeBegunUnsigned))
+		require.True(t, hasDoubt(c, purchases.CodeSignedUnapproved))
+		require.True(t, hasDoubt(c, purchases.CodeBegunUnsigned))
 	})
 }

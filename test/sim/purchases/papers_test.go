@@ -11,9 +11,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	purchaseapi "gongzhi/features/purchases/api"
-	"gongzhi/internal/domain/document/documenttest"
-	"gongzhi/procedure"
+	"gongzhi/internal/document/documenttest"
+	"gongzhi/internal/procedure"
+	"gongzhi/server/purchases"
 	"gongzhi/test/sim"
 )
 
@@ -57,7 +57,7 @@ func (s *ScriptedTender) paper(c *sim.Case, kind, query string, words ...string)
 func (s *ScriptedTender) draft(kind, stage string, form sim.Object, words ...string) string {
 	s.Helper()
 	s.Task(s.C, stage)
-	var made purchaseapi.DraftedDocument
+	var made purchases.DraftedDocument
 	s.Clerk().Post("/cases/"+s.C.Number+"/document-drafts", sim.Object{
 		"kind":  "purchase." + kind,
 		"stage": stage,

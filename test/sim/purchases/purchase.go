@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 	"gongzhi/rules"
 	"gongzhi/test/sim"
 )

@@ -6,15 +6,15 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	purchaseapi "gongzhi/features/purchases/api"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/sampleform"
-	"gongzhi/procedure"
+	"gongzhi/server/purchases"
 	"gongzhi/test/sim"
 )
 
 // ContractOf returns the page of the contract that a case links to.
-func (s *ScriptedTender) ContractOf(c *sim.Case) (v purchaseapi.ContractView) {
+func (s *ScriptedTender) ContractOf(c *sim.Case) (v purchases.ContractView) {
 	s.Helper()
 	var d cases.CaseDetail
 	s.Clerk().Get("/cases/" + c.Number).Into(&d)

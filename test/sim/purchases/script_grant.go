@@ -1,8 +1,8 @@
 package purchases
 
 import (
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/sampleform"
-	"gongzhi/procedure"
 	"gongzhi/test/sim"
 )
 

@@ -4,7 +4,7 @@ import (
 	"maps"
 	"testing"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 	"gongzhi/test/sim"
 )
 

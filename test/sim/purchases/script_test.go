@@ -13,9 +13,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	purchaseapi "gongzhi/features/purchases/api"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/sampleform"
-	"gongzhi/procedure"
+	"gongzhi/server/purchases"
 	"gongzhi/test/sim"
 )
 
@@ -195,7 +195,7 @@ func (s *ScriptedTender) page(firm int) string {
 }
 
 // challenge sends a 质疑 of the result, and returns its case.
-func (s *ScriptedTender) challenge(points string) (purchaseapi.SupplierLetter, *sim.Case) {
+func (s *ScriptedTender) challenge(points string) (purchases.SupplierLetter, *sim.Case) {
 	require.Equal(
 		s,
 		http.StatusSeeOther,
@@ -203,7 +203,7 @@ func (s *ScriptedTender) challenge(points string) (purchaseapi.SupplierLetter, *
 			url.Values{"about": {"outcome"}, "points": {points}}).Status,
 	)
 	s.W.Observe()
-	var letters []purchaseapi.SupplierLetter
+	var letters []purchases.SupplierLetter
 	s.Clerk().Get("/cases/" + s.C.Number + "/letters").Into(&letters)
 	last := letters[len(letters)-1]
 	require.Contains(s, string(s.Clerk().Get("/tasks").Must().Body), last.Case+".", "it is on the clerk's desk")

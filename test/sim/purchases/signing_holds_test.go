@@ -9,8 +9,8 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/notify"
-	"gongzhi/procedure"
-	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/purchases"
 	"gongzhi/test/sim"
 )
 
@@ -77,14 +77,14 @@ func TestAChallengeStopsAContractThatIsBeingPerformed(t *testing.T) {
 		received := sim.AddWorkingDays(announced, 2)
 		s.advanceTo(received)
 		challenge := s.challengeOnPaper("outcome")
-		s.Refused(pay(received, "P-1"), purchasing.CodeHeld)
+		s.Refused(pay(received, "P-1"), purchases.CodeHeld)
 		pay(announced, "P-1").Must()
 		require.Nil(t, s.findAdvanceDuty(s.C))
 		sim.RequireWords(t, s.ContractOf(s.C).Cautions[0], "暂停履行和支付")
 
 		s.advanceTo(sim.AddWorkingDays(received, 3))
 		s.Answer(challenge, "answer", "compensate", nil).Must()
-		s.Refused(pay(received.AddDays(1), "P-2"), purchasing.CodeHeld)
+		s.Refused(pay(received.AddDays(1), "P-2"), purchases.CodeHeld)
 		require.Contains(t, s.findAdvanceDuty(s.C).Note, "解除合同")
 
 		s.advanceTo(sim.AddWorkingDays(announced, 9))
@@ -124,7 +124,7 @@ func TestAHoldReachesThePayerAndMakesNobodyLate(t *testing.T) {
 		s.W.Observe()
 		require.Contains(t, sim.MessagesOf(cashier, notify.Copied)[0], received.Long()+"起暂停履行和支付")
 		sim.RequireDoubt(t, challenge, s.W.Actor(s.Street, procedure.StreetHead), "remedy.paid_meanwhile", "暂停支付")
-		require.Equal(t, purchasing.CodeHeld, s.ContractOf(s.C).Lines[0].Warnings[0].Code)
+		require.Equal(t, purchases.CodeHeld, s.ContractOf(s.C).Lines[0].Warnings[0].Code)
 
 		released := sim.AddWorkingDays(due, 2)
 		s.advanceTo(released)

@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
-	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/purchases"
 	"gongzhi/rules"
 	"gongzhi/test/sim"
 )
@@ -229,7 +229,7 @@ func (p *smallRun) accept(t *sim.Turn) {
 	}
 
 	last := cmp.Or(f.Until, f.From)
-	if w.Calm && t.Answer == procedure.Submit && purchasing.IsFarAhead(w.Today(), last, f.From, last) {
+	if w.Calm && t.Answer == procedure.Submit && purchases.IsFarAhead(w.Today(), last, f.From, last) {
 		t.Skip = true
 		p.Idle = 0 // waiting for the work to end is no dead end
 	}

@@ -7,8 +7,8 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
-	"gongzhi/procedure"
-	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/purchases"
 	"gongzhi/test/sim"
 )
 
@@ -140,7 +140,7 @@ func (p *smallRun) checkLeft(stage, answer string) {
 	case stage == "revision" && answer == "submit":
 		p.checkApplication()
 	case stage == "signing" && answer == "submit" && f.From.Before(f.SignedOn):
-		if !hasDoubt(p.Case, purchasing.CodeBegunUnsigned) {
+		if !hasDoubt(p.Case, purchases.CodeBegunUnsigned) {
 			p.Failf("small.early", "signed on %s for a service from %s, without a doubt", f.SignedOn, f.From)
 		}
 	case stage == "acceptance":

@@ -10,10 +10,10 @@ import (
 	"strconv"
 
 	"gongzhi/calendar"
-	"gongzhi/features/purchases/bidding"
-	purchasestore "gongzhi/features/purchases/store"
 	"gongzhi/internal/cases"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/purchases/bidding"
+	purchasestore "gongzhi/internal/purchases/store"
 	"gongzhi/test/sim"
 )
 

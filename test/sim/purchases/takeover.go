@@ -5,7 +5,7 @@ import (
 	"net/url"
 	"slices"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 	"gongzhi/test/sim"
 )
 

@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 	"gongzhi/test/sim"
 )
 

@@ -8,11 +8,11 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/app/installation/config"
+	"gongzhi/internal/admissions/admission"
+	"gongzhi/internal/app/installation/config"
 	"gongzhi/internal/embedded"
 	"gongzhi/internal/ops"
-	"gongzhi/procedure/admission"
-	"gongzhi/store/storetest"
+	"gongzhi/internal/store/storetest"
 	"gongzhi/test/pgtest"
 	"gongzhi/test/system/systemtest"
 )

@@ -16,9 +16,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/app/demo"
-	"gongzhi/procedure"
-	"gongzhi/procedure/admission"
+	"gongzhi/internal/admissions/admission"
+	"gongzhi/internal/app/demo"
+	"gongzhi/internal/procedure"
 	"gongzhi/test/system/systemtest"
 )
 

@@ -8,7 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/store/storetest"
+	"gongzhi/internal/store/storetest"
 	"gongzhi/test/pgtest"
 	"gongzhi/test/system/systemtest"
 )

@@ -20,10 +20,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/admissions/admission"
 	"gongzhi/internal/ops"
-	"gongzhi/procedure"
-	"gongzhi/procedure/admission"
-	"gongzhi/store/storetest"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/store/storetest"
 	"gongzhi/test/pgtest"
 	"gongzhi/test/system/systemtest"
 )

@@ -15,9 +15,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/app/demo"
-	"gongzhi/features/polls/ballot"
 	"gongzhi/internal/apiclient"
+	"gongzhi/internal/app/demo"
+	"gongzhi/internal/polls/ballot"
 	"gongzhi/test/system/released"
 	"gongzhi/test/system/systemtest"
 )

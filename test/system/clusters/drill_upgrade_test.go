@@ -14,11 +14,11 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.temporal.io/sdk/client"
 
+	"gongzhi/internal/admissions/admission"
 	"gongzhi/internal/embedded"
 	"gongzhi/internal/ops"
-	"gongzhi/procedure"
-	"gongzhi/procedure/admission"
-	"gongzhi/store/storetest"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/store/storetest"
 	"gongzhi/test/pgtest"
 	"gongzhi/test/system/systemtest"
 )

@@ -9,11 +9,11 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/app/demo"
+	"gongzhi/internal/admissions/refusal"
+	"gongzhi/internal/app/demo"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/refusal"
-	"gongzhi/store/storetest"
+	"gongzhi/internal/store/storetest"
 	"gongzhi/test/system/systemtest"
 )
 

@@ -10,10 +10,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/app/demo"
+	"gongzhi/internal/admissions/admission"
+	"gongzhi/internal/app/demo"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/admission"
 	"gongzhi/test/system/systemtest"
 )
 

@@ -11,13 +11,13 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/app/demo"
-	"gongzhi/features/polls/ballot"
-	pollstore "gongzhi/features/polls/store"
+	"gongzhi/internal/app/demo"
+	"gongzhi/internal/polls/ballot"
+	pollstore "gongzhi/internal/polls/store"
+	"gongzhi/internal/store"
+	"gongzhi/internal/store/stores"
+	"gongzhi/internal/store/storetest"
 	"gongzhi/rules"
-	"gongzhi/store"
-	"gongzhi/store/stores"
-	"gongzhi/store/storetest"
 	"gongzhi/test/pgtest"
 	"gongzhi/test/system/systemtest"
 )

@@ -15,8 +15,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/app/demo"
-	"gongzhi/features/polls/ballot"
+	"gongzhi/internal/app/demo"
+	"gongzhi/internal/polls/ballot"
 	"gongzhi/rules"
 	"gongzhi/test/system/systemtest"
 )

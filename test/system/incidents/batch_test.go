@@ -9,9 +9,9 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.opentelemetry.io/otel/sdk/trace/tracetest"
 
+	"gongzhi/internal/admissions/admission"
 	"gongzhi/internal/ops"
-	"gongzhi/procedure"
-	"gongzhi/procedure/admission"
+	"gongzhi/internal/procedure"
 	"gongzhi/server/opsapi"
 	"gongzhi/test/pgtest"
 	"gongzhi/test/system/released"

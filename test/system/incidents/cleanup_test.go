@@ -8,11 +8,11 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/app/demo"
-	"gongzhi/features/polls/ballot"
+	"gongzhi/internal/app/demo"
 	"gongzhi/internal/ops"
+	"gongzhi/internal/polls/ballot"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 	"gongzhi/server/opsapi"
 	"gongzhi/test/system/released"
 	"gongzhi/test/system/systemtest"

@@ -21,8 +21,8 @@ import (
 
 	"gongzhi/internal/embedded"
 	"gongzhi/internal/engine"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 	"gongzhi/test/system/systemtest"
 	"gongzhi/worker"
 )

@@ -10,9 +10,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/admissions/admission"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
-	"gongzhi/procedure/admission"
 	"gongzhi/server"
 	"gongzhi/server/opsapi"
 	"gongzhi/test/system/systemtest"

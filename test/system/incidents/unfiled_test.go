@@ -8,10 +8,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/admissions/admission"
 	"gongzhi/internal/ops"
-	"gongzhi/procedure/admission"
+	"gongzhi/internal/store/storetest"
 	"gongzhi/server/opsapi"
-	"gongzhi/store/storetest"
 	"gongzhi/test/system/systemtest"
 )
 

@@ -7,10 +7,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/app/demo"
-	"gongzhi/procedure"
-	"gongzhi/procedure/admission"
-	"gongzhi/store/storetest"
+	"gongzhi/internal/admissions/admission"
+	"gongzhi/internal/app/demo"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/store/storetest"
 	"gongzhi/test/filetest"
 	"gongzhi/test/system/systemtest"
 )

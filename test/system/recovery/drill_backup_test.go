@@ -13,7 +13,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/app/demo"
+	"gongzhi/internal/app/demo"
 	"gongzhi/test/system/systemtest"
 )
 

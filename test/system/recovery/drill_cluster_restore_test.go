@@ -11,8 +11,8 @@ import (
 
 	"gongzhi/internal/embedded"
 	"gongzhi/internal/ops"
-	"gongzhi/procedure"
-	"gongzhi/store/storetest"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/store/storetest"
 	"gongzhi/test/filetest"
 	"gongzhi/test/pgtest"
 	"gongzhi/test/system/systemtest"

@@ -13,10 +13,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/app/demo"
+	"gongzhi/internal/admissions/admission"
+	"gongzhi/internal/app/demo"
 	"gongzhi/internal/ops"
-	"gongzhi/procedure"
-	"gongzhi/procedure/admission"
+	"gongzhi/internal/procedure"
 	"gongzhi/server/opsapi"
 	"gongzhi/test/system/systemtest"
 )

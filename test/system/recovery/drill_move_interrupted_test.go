@@ -10,8 +10,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/app/demo"
-	"gongzhi/procedure"
+	"gongzhi/internal/app/demo"
+	"gongzhi/internal/procedure"
 	"gongzhi/test/system/systemtest"
 )
 

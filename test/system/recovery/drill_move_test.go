@@ -11,12 +11,12 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/app"
-	"gongzhi/app/demo"
-	"gongzhi/app/installation/backupfile"
-	"gongzhi/app/installation/config"
-	"gongzhi/store/stores"
-	"gongzhi/store/storetest"
+	"gongzhi/internal/app"
+	"gongzhi/internal/app/demo"
+	"gongzhi/internal/app/installation/backupfile"
+	"gongzhi/internal/app/installation/config"
+	"gongzhi/internal/store/stores"
+	"gongzhi/internal/store/storetest"
 	"gongzhi/test/filetest"
 	"gongzhi/test/pgtest"
 	"gongzhi/test/system/released"

@@ -10,9 +10,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/app/demo"
 	"gongzhi/calendar"
-	"gongzhi/procedure/admission"
+	"gongzhi/internal/admissions/admission"
+	"gongzhi/internal/app/demo"
 	"gongzhi/test/pgtest"
 	"gongzhi/test/system/systemtest"
 )

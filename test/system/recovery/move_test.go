@@ -13,10 +13,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/domain/table"
-	"gongzhi/procedure"
-	"gongzhi/procedure/admission"
-	"gongzhi/store/storetest"
+	"gongzhi/internal/admissions/admission"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/spreadsheet"
+	"gongzhi/internal/store/storetest"
 	"gongzhi/test/filetest"
 	"gongzhi/test/pgtest"
 	"gongzhi/test/system/systemtest"
@@ -83,7 +83,7 @@ func TestMove(t *testing.T) {
 	register := "?register=" + url.QueryEscape("驻区单位")
 	clerk := thisTown.As(t, "sq0101.jing")
 	rows, answers := []byte("单位名称,单位类别\n示例小学,事业单位\n示例银行,国有企业\n"), map[string]string{}
-	var report struct{ Questions []table.Question }
+	var report struct{ Questions []spreadsheet.Question }
 	require.NoError(t, clerk.Upload(t.Context(), "/registers/check"+register, "旧账.csv", rows, nil, &report))
 	for _, q := range report.Questions {
 		answers[q.ID] = q.Choices[0].Value

@@ -10,8 +10,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/app/installation/backupfile"
 	"gongzhi/internal/apiclient"
+	"gongzhi/internal/app/installation/backupfile"
 	"gongzhi/test/filetest"
 	"gongzhi/test/system/systemtest"
 )

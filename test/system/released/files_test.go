@@ -12,9 +12,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/app/installation/datadir"
-	"gongzhi/app/installation/filestore"
-	"gongzhi/store/storetest"
+	"gongzhi/internal/app/installation/datadir"
+	"gongzhi/internal/app/installation/filestore"
+	"gongzhi/internal/store/storetest"
 	"gongzhi/test/filetest"
 	"gongzhi/test/system/systemtest"
 )

@@ -5,9 +5,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/catalog"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/catalog"
 	"gongzhi/test/system/systemtest"
 )
 

@@ -2,7 +2,7 @@ package released
 
 import (
 	"gongzhi/calendar"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // firstElections has elections of version 1 at three stages, and a programme whose two elections have just been opened.

@@ -1,7 +1,7 @@
 package released
 
 import (
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
 )
 
 // firstPurchases has purchases of version 1 at six stages.

@@ -4,10 +4,10 @@ import (
 	"slices"
 	"testing"
 
-	"gongzhi/app/demo"
 	"gongzhi/calendar"
+	"gongzhi/internal/app/demo"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 	"gongzhi/test/system/systemtest"
 )
 

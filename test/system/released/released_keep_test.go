@@ -15,15 +15,15 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	"gongzhi/features/polls/ballot"
+	"gongzhi/internal/admissions/admission"
+	"gongzhi/internal/admissions/refusal"
+	"gongzhi/internal/admissions/revision"
+	"gongzhi/internal/polls/ballot"
+	"gongzhi/internal/polls/consent"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/catalog"
 	"gongzhi/internal/sampleform"
-	"gongzhi/procedure"
-	"gongzhi/procedure/admission"
-	"gongzhi/procedure/catalog"
-	"gongzhi/procedure/consent"
-	"gongzhi/procedure/refusal"
-	"gongzhi/procedure/revision"
-	"gongzhi/store/storetest"
+	"gongzhi/internal/store/storetest"
 	"gongzhi/test/system/systemtest"
 )
 

@@ -8,9 +8,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/admissions/refusal"
 	"gongzhi/internal/platform/urlpath"
-	"gongzhi/procedure"
-	"gongzhi/procedure/refusal"
+	"gongzhi/internal/procedure"
 	"gongzhi/test/system/systemtest"
 )
 

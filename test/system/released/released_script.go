@@ -13,11 +13,11 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/app/demo"
 	"gongzhi/calendar"
 	"gongzhi/internal/apiclient"
+	"gongzhi/internal/app/demo"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 	"gongzhi/test/system/systemtest"
 )
 

@@ -2,10 +2,10 @@ package released
 
 import (
 	"gongzhi/calendar"
+	"gongzhi/internal/admissions/admission"
+	"gongzhi/internal/admissions/refusal"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/sampleform"
-	"gongzhi/procedure"
-	"gongzhi/procedure/admission"
-	"gongzhi/procedure/refusal"
 	"gongzhi/test/system/systemtest"
 )
 

@@ -7,10 +7,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/features/polls/ballot"
+	"gongzhi/internal/polls/ballot"
+	"gongzhi/internal/polls/consent"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/sampleform"
-	"gongzhi/procedure"
-	"gongzhi/procedure/consent"
 	"gongzhi/test/system/systemtest"
 )
 

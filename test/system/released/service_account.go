@@ -13,8 +13,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/events"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 	"gongzhi/test/system/systemtest"
 )
 

@@ -8,11 +8,11 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/app/demo"
+	"gongzhi/internal/admissions/admission"
 	"gongzhi/internal/apiclient"
+	"gongzhi/internal/app/demo"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/admission"
 	"gongzhi/server/opsapi"
 )
 

@@ -19,16 +19,16 @@ import (
 	"go.temporal.io/sdk/client"
 	sdklog "go.temporal.io/sdk/log"
 
-	"gongzhi/app/demo"
-	"gongzhi/app/installation/config"
 	"gongzhi/calendar"
+	"gongzhi/internal/admissions/admission"
+	"gongzhi/internal/app/demo"
+	"gongzhi/internal/app/installation/config"
 	"gongzhi/internal/embedded"
 	"gongzhi/internal/record"
 	"gongzhi/internal/sampleform"
-	"gongzhi/procedure/admission"
+	"gongzhi/internal/store"
+	"gongzhi/internal/store/stores"
 	"gongzhi/server/auth"
-	"gongzhi/store"
-	"gongzhi/store/stores"
 	"gongzhi/test/pgtest"
 )
 

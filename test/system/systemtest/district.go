@@ -10,13 +10,13 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/app/demo"
 	"gongzhi/calendar"
+	"gongzhi/internal/admissions/admission"
 	"gongzhi/internal/apiclient"
+	"gongzhi/internal/app/demo"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/sampleform"
-	"gongzhi/procedure"
-	"gongzhi/procedure/admission"
 )
 
 // Town is 星梧区 as its people see it through one program. Sessions are opened when somebody is needed first.

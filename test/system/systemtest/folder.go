@@ -10,7 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/store"
+	"gongzhi/internal/store"
 	"gongzhi/test/filetest"
 )
 

@@ -12,10 +12,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/app/demo"
 	"gongzhi/internal/apiclient"
+	"gongzhi/internal/app/demo"
+	"gongzhi/internal/store/storetest"
 	"gongzhi/server/servertest"
-	"gongzhi/store/storetest"
 )
 
 // Person is a client with assertions.

@@ -14,7 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 	_ "modernc.org/sqlite" // the driver «sqlite»
 
-	"gongzhi/store/storetest"
+	"gongzhi/internal/store/storetest"
 )
 
 // Acknowledged is a write that was answered with success: from that moment it may never be lost.

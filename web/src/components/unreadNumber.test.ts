@@ -1,5 +1,5 @@
 import { expect, it, vi } from "vitest";
-import purchase from "../../../procedure/purchase/form.json";
+import purchase from "../../../internal/purchases/purchase/form.json";
 import type { FieldSchema } from "../lib/form";
 import { decimalProps } from "./unreadNumber";
 

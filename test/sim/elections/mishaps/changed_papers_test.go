@@ -9,10 +9,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/cases"
-	"gongzhi/internal/domain/document/documenttest"
+	"gongzhi/internal/document/documenttest"
 	"gongzhi/internal/notify"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 	"gongzhi/test/filetest"
 	"gongzhi/test/sim"
 	"gongzhi/test/sim/elections"

@@ -9,8 +9,8 @@ import (
 
 	"gongzhi/internal/cases"
 	"gongzhi/internal/notify"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 	"gongzhi/test/sim"
 	"gongzhi/test/sim/elections"
 	"gongzhi/workflows/recovery"

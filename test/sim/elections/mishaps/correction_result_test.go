@@ -7,10 +7,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	electionapi "gongzhi/features/elections/api"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/platform/urlpath"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
+	electionapi "gongzhi/server/elections"
 	"gongzhi/test/sim"
 	"gongzhi/test/sim/elections"
 )

@@ -7,9 +7,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	electionapi "gongzhi/features/elections/api"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
+	electionapi "gongzhi/server/elections"
 	"gongzhi/test/sim"
 	"gongzhi/test/sim/elections"
 )

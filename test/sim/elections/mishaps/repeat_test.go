@@ -6,8 +6,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	electionapi "gongzhi/features/elections/api"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
+	electionapi "gongzhi/server/elections"
 	"gongzhi/test/sim"
 	"gongzhi/test/sim/elections"
 )

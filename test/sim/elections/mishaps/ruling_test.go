@@ -7,10 +7,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	electionapi "gongzhi/features/elections/api"
 	"gongzhi/internal/platform/urlpath"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/sampleform"
-	"gongzhi/procedure"
+	electionapi "gongzhi/server/elections"
 	"gongzhi/test/sim"
 	"gongzhi/test/sim/elections"
 )

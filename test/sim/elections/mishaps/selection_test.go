@@ -10,7 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/domain/archive"
+	"gongzhi/internal/cases/archive"
 	"gongzhi/test/sim"
 	"gongzhi/test/sim/elections"
 )

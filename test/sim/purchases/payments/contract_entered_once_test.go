@@ -8,11 +8,11 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	"gongzhi/features/purchases/contracts"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/purchases/contracts"
 	"gongzhi/internal/sampleform"
-	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
+	"gongzhi/internal/slicex"
 	"gongzhi/test/sim"
 	"gongzhi/test/sim/purchases"
 )

@@ -5,9 +5,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/features/purchases/contracts"
-	purchasestore "gongzhi/features/purchases/store"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/purchases/contracts"
+	purchasestore "gongzhi/internal/purchases/store"
 	"gongzhi/test/sim"
 	"gongzhi/test/sim/purchases"
 )

@@ -7,9 +7,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	"gongzhi/features/purchases/contracts"
 	"gongzhi/internal/notify"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/purchases/contracts"
 	"gongzhi/test/sim"
 	"gongzhi/test/sim/purchases"
 )

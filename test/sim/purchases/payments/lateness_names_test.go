@@ -5,11 +5,11 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/elections/election"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/purchases/purchase"
+	"gongzhi/internal/purchases/remedy"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
-	"gongzhi/procedure/election"
-	"gongzhi/procedure/purchase"
-	"gongzhi/procedure/purchase/remedy"
 )
 
 // The record imports no procedure's package, and so repeats these stored names.

@@ -5,9 +5,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/features/purchases/contracts"
 	"gongzhi/internal/notify"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/purchases/contracts"
 	"gongzhi/test/sim"
 	"gongzhi/test/sim/purchases"
 )

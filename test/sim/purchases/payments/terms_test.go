@@ -5,8 +5,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/features/purchases/contracts"
-	"gongzhi/procedure"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/purchases/contracts"
 	"gongzhi/test/sim"
 	"gongzhi/test/sim/purchases"
 )

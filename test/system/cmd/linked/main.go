@@ -16,16 +16,16 @@ import (
 
 	"go.temporal.io/sdk/workflow"
 
-	"gongzhi/app"
-	"gongzhi/app/demo"
-	"gongzhi/app/installation/config"
+	"gongzhi/internal/admissions/refusal"
+	"gongzhi/internal/app"
+	"gongzhi/internal/app/demo"
+	"gongzhi/internal/app/installation/config"
 	"gongzhi/internal/embedded"
-	"gongzhi/procedure"
-	"gongzhi/procedure/refusal"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/store"
+	"gongzhi/internal/store/stores"
 	"gongzhi/rules"
 	"gongzhi/server/auth"
-	"gongzhi/store"
-	"gongzhi/store/stores"
 	"gongzhi/workflows/caserun"
 )
 

@@ -224,7 +224,7 @@ function probeRegistration(): Probe[] {
 it("has the marks and sends the requests that the server's test knows", async () => {
   const entries = Object.entries(samples).flatMap(([kind, all]) => all.flatMap((sample) => probeEntry(kind, sample)));
   const lines = [...probeRegistration(), ...entries].map((probe) => `${JSON.stringify(probe)}\n`);
-  await expect(lines.join("")).toMatchFileSnapshot("../../../../../features/purchases/api/testdata/forms.jsonl");
+  await expect(lines.join("")).toMatchFileSnapshot("../../../../../server/purchases/testdata/forms.jsonl");
 }, 60_000);
 
 it("sends a typed 0 as 0, and the computed share of the advance for a blank", () => {

@@ -1,0 +1,46 @@
+package count
+
+import (
+	"context"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/procedure"
+	"gongzhi/rules"
+)
+
+// storedBallots is a store that only lists ballots.
+type storedBallots struct {
+	Store
+	ballots []Ballot
+}
+
+func (s storedBallots) ElectionBallots(context.Context, string) ([]Ballot, error) {
+	return s.ballots, nil
+}
+
+func TestChairIsAwaitedUnlessTheOnlyDirector(t *testing.T) {
+	t.Parallel()
+	result := rules.ElectionResult{
+		State:  rules.ElectionValid,
+		Seated: []rules.Seated{{Name: "许秀英（00012）", Office: rules.Chair}},
+	}
+
+	store := storedBallots{ballots: []Ballot{{Result: &Result{Result: result}}}}
+	chair, former := procedure.Person{Name: "许秀英"}, procedure.Person{Name: "赵强"}
+	for name, row := range map[string]struct {
+		directors []procedure.Person
+		want      bool
+	}{
+		"re-elected":           {[]procedure.Person{chair}, false},
+		"vacant":               {nil, true},
+		"the former director":  {[]procedure.Person{former}, true},
+		"beside the new chair": {[]procedure.Person{former, chair}, true},
+	} {
+		directors := func(context.Context, string) ([]procedure.Person, error) { return row.directors, nil }
+		got, err := (&Activities{Store: store, Directors: directors}).IsChairAwaited(t.Context(), "1", "0101")
+		require.NoError(t, err)
+		require.Equal(t, row.want, got, name)
+	}
+}

@@ -1,0 +1,112 @@
+package ballot
+
+import (
+	"cmp"
+	"context"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/polls"
+	"gongzhi/internal/procedure"
+)
+
+// This file has the activities that fix the days of a vote before it opens.
+
+// Dating is the input of DatePoll: a notice that is published now.
+type Dating struct {
+	Number    string    `json:"number"`
+	Published time.Time `json:"published"`
+	// Schedule.Days are the days of a notice that this one replaces, if as many must be kept.
+	Schedule procedure.Schedule `json:"schedule"`
+	// RollEnds is the last day of the roll's display. It is zero in a version whose notice follows the roll.
+	RollEnds calendar.Date `json:"roll_ends,omitzero"`
+}
+
+// Dates returns the dates that the notice names, and the first day on which voting could begin.
+func (r Dating) Dates(cal *calendar.Calendar) (_ procedure.Dates, earliest calendar.Date, _ error) {
+	if !r.RollEnds.IsZero() {
+		dates, opening, err := polls.DatesBesideRoll(r.Schedule, cal, r.Published, r.RollEnds)
+		return dates, opening.Earliest, err
+	}
+
+	shortest, err := procedure.Schedule{Notice: r.Schedule.Notice}.From(cal, r.Published)
+	if err != nil {
+		return procedure.Dates{}, earliest, err
+	}
+	dates, err := r.Schedule.From(cal, r.Published)
+	return dates, shortest.Notice.Day.AddDays(1), err
+}
+
+// Dated is the result of DatePoll.
+type Dated struct {
+	procedure.Dates
+	// Disclosure is Poll.DisclosureInNotice. It is empty in histories that earlier releases recorded.
+	Disclosure string `json:"disclosure,omitempty"`
+}
+
+// DatePoll computes the dates of a vote's notice and stores the voting window. It returns the dates with the notice's
+// warning of what the result reveals.
+func (a *Activities) DatePoll(ctx context.Context, r Dating) (Dated, error) {
+	cal, err := a.Calendar(ctx)
+	if err != nil {
+		return Dated{}, err
+	}
+
+	p, err := a.Store.Poll(ctx, r.Number)
+	if err != nil {
+		return Dated{}, err
+	}
+	r.Schedule.Days = cmp.Or(r.Schedule.Days, p.Days)
+	d, _, err := r.Dates(cal)
+	if err != nil {
+		return Dated{}, err
+	}
+
+	if d.Voting != nil {
+		if err := a.Store.AnnouncePoll(ctx, r.Number, d.Notice.Due, d.Voting.Due); err != nil {
+			return Dated{}, err
+		}
+	}
+
+	p, err = a.Store.Poll(ctx, r.Number)
+	return Dated{Dates: d, Disclosure: p.DisclosureInNotice()}, err
+}
+
+// DisclosureInNotice is Disclosure for the notice of the vote. Until the roll is frozen its areas can change, so the
+// notice then warns as if they differed.
+func (p Poll) DisclosureInNotice() string {
+	if !p.Frozen {
+		p.Exposure = nil
+	}
+	return p.Disclosure()
+}
+
+// Postponing is the input of PostponePoll: a vote whose roll was frozen only after voting should have begun.
+type Postponing struct {
+	Number   string               `json:"number"`
+	Frozen   time.Time            `json:"frozen"`
+	Promised procedure.VotingDays `json:"promised"`
+}
+
+// Dates returns as many days of voting as were promised. They begin after the first working day that follows the
+// freeze, which is left for the letters.
+func (r Postponing) Dates(cal *calendar.Calendar) procedure.Dates {
+	days := polls.OpeningAfter(cal, calendar.DateOf(r.Frozen)).Fit(r.Promised)
+	endOf := func(anchor time.Time, day calendar.Date) calendar.Deadline {
+		return calendar.Deadline{Anchor: anchor, Day: day, Due: day.End(), CalendarVersion: cal.Version()}
+	}
+	return procedure.Dates{
+		Notice: endOf(r.Frozen, days.First.AddDays(-1)),
+		Voting: new(endOf(days.First.Start(), days.Last)),
+	}
+}
+
+// PostponePoll stores and returns the new dates of a postponed vote.
+func (a *Activities) PostponePoll(ctx context.Context, r Postponing) (procedure.Dates, error) {
+	cal, err := a.Calendar(ctx)
+	if err != nil {
+		return procedure.Dates{}, err
+	}
+	d := r.Dates(cal)
+	return d, a.Store.AnnouncePoll(ctx, r.Number, d.Notice.Due, d.Voting.Due)
+}

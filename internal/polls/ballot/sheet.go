@@ -1,0 +1,141 @@
+package ballot
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"gongzhi/internal/procedure"
+)
+
+// Sheet is one voter's paper ballot with its entries. Two people each type it in, and it counts once their entries
+// agree. A door ballot is one that was collected at the voter's home.
+type Sheet struct {
+	Voter   string     `json:"voter"`
+	Channel Channel    `json:"channel,omitempty"` // door, or empty for paper that was handed in
+	First   *Entry     `json:"first"`
+	Second  *Entry     `json:"second,omitempty"`
+	State   SheetState `json:"state"`
+	Files   []string   `json:"files,omitempty"`
+	Past    []Entry    `json:"past,omitempty"` // earlier entries that were replaced, oldest first
+	// Witness is the name of the person who must be one of the two at the door. WitnessUser is the account; it is empty
+	// where a request gave only a name that several have, and in sheets of earlier releases.
+	Witness     string    `json:"witness,omitempty"`
+	WitnessUser string    `json:"witness_user,omitempty"`
+	Received    time.Time `json:"received,omitzero"`
+	Late        bool      `json:"late,omitempty" doc:"whether the ballot was counted by an entry after the close"`
+	Aside       *Aside    `json:"aside,omitempty"`
+	// Earlier are the times it was set aside or counted before it was entered anew, oldest first.
+	Earlier []EarlierSheet `json:"former,omitempty"`
+}
+
+// EarlierSheet is what a sheet had when it was set aside, or when its counted ballot was found to be miskeyed. Its
+// entries are without their choices.
+type EarlierSheet struct {
+	Aside   Aside    `json:"aside"`
+	Entries []Entry  `json:"entries,omitempty"`
+	Files   []string `json:"files,omitempty"`
+	Counted bool     `json:"counted,omitempty" doc:"whether the ballot was counted; aside then says who entered it again and why"`
+}
+
+// Aside records why a paper ballot does not count.
+type Aside struct {
+	Reason string    `json:"reason"`
+	By     string    `json:"by,omitempty" doc:"the id of the user who set the ballot aside; empty: the rule that a web ballot stands"`
+	Name   string    `json:"name,omitempty"`
+	At     time.Time `json:"at"`
+	// Mistyped means that no paper was discarded: see Sheet.IsOnlyMistyped.
+	Mistyped bool `json:"mistyped,omitempty" doc:"the entry was made under a wrong number, and there is no such paper"`
+}
+
+// Entry is one person's transcription of a paper ballot.
+type Entry struct {
+	Choice Choice    `json:"choice"`
+	Proxy  string    `json:"proxy,omitempty"` // see Cast.Proxy
+	By     string    `json:"by"`              // user id
+	Name   string    `json:"name"`
+	At     time.Time `json:"at"`
+}
+
+// SheetState is the progress of a paper ballot through double entry.
+type SheetState string
+
+// The states of a sheet.
+const (
+	SheetOnce      SheetState = "once"      // waits for the second person
+	SheetDifferent SheetState = "different" // the two read different things: blocked until both have entered it anew
+	SheetCounted   SheetState = "counted"
+	SheetAside     SheetState = "aside" // does not count, unless it is entered anew
+)
+
+// SheetLate is no state. As a filter it selects the counted sheets that were entered after the close.
+const SheetLate SheetState = "late"
+
+// Waiting reports whether the sheet is neither counted nor set aside, although somebody has entered it.
+func (s Sheet) Waiting() bool { return s.State == SheetOnce || s.State == SheetDifferent }
+
+// IsWitness reports whether a person is the witness of a door ballot. If the sheet has no account of the witness, it
+// compares name instead of user, ignoring a qualifier that tells namesakes apart: 张伟（区财政局）.
+func (s Sheet) IsWitness(user, name string) bool {
+	if s.WitnessUser != "" {
+		return user == s.WitnessUser
+	}
+	return s.Witness != "" && (name == s.Witness || strings.HasPrefix(name, s.Witness+"（"))
+}
+
+// Admits reports whether a user may make the sheet's next entry. The second entry must be by another person than the
+// first and, for a door ballot, one of the two must be by the witness.
+func (s Sheet) Admits(user, name string) bool {
+	if s.State != SheetOnce {
+		return s.State != SheetCounted
+	}
+	return user != s.First.By && (s.Witness == "" || s.IsWitness(user, name) || s.IsWitness(s.First.By, s.First.Name))
+}
+
+// WasEntered reports whether anybody has ever entered the sheet.
+func (s Sheet) WasEntered() bool {
+	return s.First != nil || slices.ContainsFunc(s.Earlier, func(f EarlierSheet) bool { return len(f.Entries) > 0 })
+}
+
+// History returns an EarlierSheet, without choices or proxies, for each time that the sheet was set aside, including
+// now, oldest first.
+func (s Sheet) History() []EarlierSheet {
+	if s.Aside == nil {
+		return s.Earlier
+	}
+	entries := slices.Clone(s.Past)
+	for _, e := range []*Entry{s.First, s.Second} {
+		if e != nil {
+			entries = append(entries, *e)
+		}
+	}
+	for i := range entries {
+		entries[i].Choice, entries[i].Proxy = "", ""
+	}
+	return append(slices.Clip(s.Earlier), EarlierSheet{Aside: *s.Aside, Entries: entries, Files: s.Files})
+}
+
+// SheetCounts counts the paper and door ballots of a poll that need attention.
+type SheetCounts struct {
+	Waiting  int64 `json:"waiting" doc:"the number of ballots that were entered once, or twice with a difference; they hold up the count"`
+	Late     int64 `json:"late" doc:"the number of ballots that were received in time, and entered after the close"`
+	SetAside int64 `json:"set_aside" doc:"the number of paper and door ballots that were set aside, and do not count"`
+}
+
+// WaitingSheet is a sheet that holds up the count, with the actor of its first entry.
+type WaitingSheet struct {
+	Sheet
+	By procedure.Actor
+}
+
+// CodeWaiting refuses to count while a paper ballot waits for its second entry.
+const CodeWaiting = "poll.sheets_waiting"
+
+// CheckNoSheetsWaiting returns the refusal to count while n paper ballots wait, or nil if none does.
+func CheckNoSheetsWaiting(n int64) error {
+	if n == 0 {
+		return nil
+	}
+	return refuse(procedure.Conflict, CodeWaiting,
+		"尚有 %d 张表决票未复录或两次录入不一致。请由另一人复录；无法计入或见证人无法确认的，请登记为不计入", n)
+}

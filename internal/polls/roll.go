@@ -1,0 +1,12 @@
+package polls
+
+import "gongzhi/internal/procedure"
+
+// OnUncorrectedRoll is procedure.OnShownRoll for a roll that has not been corrected since an objection to it was
+// upheld. It is not met if there is no such objection.
+const OnUncorrectedRoll procedure.Precondition = "uncorrected-roll"
+
+// NeedsShownRoll reports whether a precondition is that of an answer which freezes the roll.
+func NeedsShownRoll(on procedure.Precondition) bool {
+	return on == procedure.OnShownRoll || on == OnUncorrectedRoll
+}

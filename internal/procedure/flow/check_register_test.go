@@ -1,0 +1,91 @@
+package flow
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
+)
+
+func TestRegisterSettingsAreChecked(t *testing.T) {
+	t.Parallel()
+	const district, byName = procedure.ReadersDistrict, procedure.KeyName
+	for name, c := range map[string]struct {
+		entry Entry
+		want  string
+	}{
+		"private, restricted": {Entry{Fields: []string{"who", "card", "sum"}}, ""},
+		"private, open":       {Entry{Fields: []string{"matter", "card"}, Readers: district}, "register.private"},
+		"private name":        {Entry{Fields: []string{"card"}}, "form.private"},
+		"no posts":            {Entry{Fields: []string{"matter"}, Readers: procedure.ReadersPosts}, "register.readers"},
+		"no key field":        {Entry{Fields: []string{"matter"}, Key: procedure.KeyField}, "register.key"},
+		"private key":         {Entry{Fields: []string{"who"}, Key: procedure.KeyField, KeyField: "card"}, ""},
+		"things, open":        {Entry{Fields: []string{"matter"}, Readers: district, Key: byName}, ""},
+		"income, open":        {Entry{Fields: []string{"matter", "income"}, Readers: district}, "register.personal"},
+		"persons by name":     {Entry{Fields: []string{"who"}, Key: byName}, "register.namesakes"},
+		"merged sums": {
+			Entry{Fields: []string{"who", "sum"}, Key: procedure.KeyField, KeyField: "card"},
+			"register.amount",
+		},
+	} {
+		d := Template("simple")
+		d.Form = append(
+			d.Form,
+			Field{Name: "who", Title: "申请人", Type: procedure.FieldText},
+			Field{Name: "sum", Title: "金额", Type: procedure.FieldMoney},
+			Field{Name: "card", Title: "身份证号码", Type: procedure.FieldText, Only: []string{"review"}},
+			Field{Name: "income", Title: "家庭月收入", Type: procedure.FieldNumber},
+		)
+		c.entry.Register = "登记"
+		d.Order = append([]Line{{Name: "row", Enter: &c.entry}}, d.Order...)
+		found := Check(d).Flaws
+		if len(found) == 0 {
+			found = d.Warnings(func(procedure.Seat) (int, int) { return 1, 0 })
+		}
+		require.Equal(t, c.want, joinWords(found, func(f Flaw) string { return f.Code }), name)
+	}
+}
+
+func TestWhatResidentsFileStaysWithTheCase(t *testing.T) {
+	t.Parallel()
+	d := Template("report")
+	d.Form = append(d.Form, Field{Name: "thing", Title: "事项名称", Type: procedure.FieldText})
+	e := Entry{Register: "需求清单", Fields: []string{"thing"}}
+	d.insert("complaint", Line{Name: "row", Enter: &e})
+	require.Empty(t, Check(d).Flaws)
+	require.Equal(t, procedure.ReadersCase, d.Row(e).WithDefaults().Readers)
+	e.Readers = procedure.ReadersDistrict
+	require.Equal(t, "register.readers", Check(d).Flaws[0].Code)
+}
+
+func TestTheRegistersOfTemplatesAreSharedAndMergedByName(t *testing.T) {
+	t.Parallel()
+	for _, name := range Templates() {
+		d := Template(name)
+		for _, e := range d.registerEntries() {
+			row := d.Row(e).WithDefaults()
+			c := &checker{d: d}
+			c.warnAboutRegister(e)
+			require.Empty(t, c.warnings, name)
+			if e.Readers == procedure.ReadersCase { // it lists persons or payments
+				continue
+			}
+			require.Equal(t, procedure.ReadersDistrict, row.Readers, name)
+			require.Equal(t, procedure.KeyName, row.Key, name)
+			row.Readers, row.Columns = "", append(row.Columns, procedure.Column{Title: "联系电话"})
+			require.Equal(t, procedure.ReadersCase, row.WithDefaults().Readers, name)
+		}
+	}
+}
+
+func TestARowWithPeopleIsStillKnownByItsEntry(t *testing.T) {
+	t.Parallel()
+	d, e := Template("simple"), Entry{Register: "登记", Fields: []string{"matter"}, Filer: true, Approver: true}
+	d.insert("done", Line{Name: "row", Enter: &e})
+	row := d.RowAt(*d.Line("row"), Values{{Name: "review", Is: "agree"}})
+	require.Equal(t, []string{"matter", "case.filer", "review.approver"},
+		slicex.Map(row.Columns, func(c procedure.Column) string { return c.Field }))
+	require.Equal(t, []Entry{e}, d.Entries([]procedure.Registered{row}))
+}

@@ -1,0 +1,82 @@
+package flow
+
+import (
+	"slices"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow/solver"
+)
+
+// The example paths (Way) that the checker finds have dates around a fixed day. This file moves them to the present.
+
+// ShiftToToday returns a copy of w for a case that is filed today, with its dates moved so that every test keeps its
+// result. It returns w unchanged if w has no day of filing, or if the path is possible only in another month.
+func (d *Definition) ShiftToToday(w Way, today calendar.Date) Way {
+	filed := w.Form.Get(FiledOn).number()
+	if filed == missing {
+		return w
+	}
+
+	g := d.groupFields(flattenTests(d.allTests()))[0]
+	g.fields = slices.DeleteFunc(g.fields, func(f Field) bool { return f.Type != procedure.FieldDate })
+	dated := w
+	dated.Form, dated.Steps = slices.Clone(w.Form), slices.Clone(w.Steps)
+	forms := []Values{dated.Form}
+	for i := range dated.Steps {
+		dated.Steps[i].Form = slices.Clone(dated.Steps[i].Form)
+		forms = append(forms, dated.Steps[i].Form)
+	}
+
+	s := solver.System{Steps: new(int)}
+	var days []Value // one variable for each day that a field has on the way
+	variable := func(v Value) int {
+		return slices.IndexFunc(days, func(o Value) bool { return o.Name == v.Name && o.Is == v.Is })
+	}
+	for _, form := range forms {
+		at := func(name string) int { return variable(form.Get(name)) }
+		var rules []solver.Inequality
+		for _, f := range g.fields {
+			if v := form.Get(f.Name); v.Is != "" && variable(v) < 0 {
+				least, most := f.valueRange()
+				if f.Name == FiledOn {
+					least, most = solver.DayNumber(today), solver.DayNumber(today)
+				}
+				days = append(days, v)
+				s.Least = append(s.Least, least)
+				s.Most = append(s.Most, most)
+				rules = append(rules, f.boundRules(at)...)
+			}
+		}
+
+		for _, t := range g.tests {
+			if earlier, later, gap := t.dateOperands(); gap != nil && at(earlier) >= 0 && at(later) >= 0 {
+				q := solver.AtLeastAfter(at(later), at(earlier), gap.span())
+				if !form.meetsIgnoringNot(t) {
+					q = q.Negate()
+				}
+				rules = append(rules, q)
+			}
+		}
+
+		s.Rules = slices.Concat(s.Rules, rules, d.computedDateRules(form, at))
+	}
+
+	s, ok := s.Solve()
+	if !ok {
+		return w
+	}
+
+	moved := s.NearestSolution(func(v int, _ []int64) int64 {
+		return days[v].number() - filed + solver.DayNumber(today)
+	})
+	for _, form := range forms {
+		for i, v := range form {
+			if at := variable(v); at >= 0 {
+				form[i] = g.fields[g.index(v.Name)].valueOfNumber(moved[at])
+			}
+		}
+	}
+
+	return dated
+}

@@ -1,0 +1,328 @@
+package flow
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
+)
+
+// While the checker explores the paths through a definition, it tracks what each path pays, issues or enters into a
+// register. It warns where that contradicts the decision, as when money is paid before the last approval.
+
+// effects is what a path has paid, issued or entered so far. The explorer warns where it contradicts the decision.
+type effects struct {
+	given  string // the first line that has paid or granted, while a refusal would contradict it
+	denied string // the line that has told of a refusal which nobody gave
+	// the stage that has paid last, unless something has happened since that calls for another payment
+	paid      string
+	raised    []string              // the fields behind a paid amount that no consent has seen; never changed in place
+	ofUnits   Values                // the answers to the approvals in an `each`, which the walk does not pass on
+	timed     map[string]clockState // the clocks as they stood at the approval
+	executing bool                  // the approved case has passed a phase, or has begun its periods
+	mayDeny   bool                  // since the last consent somebody has refused, or the execution has gone on
+	seconded  bool                  // a post that does not pay has consented
+}
+
+const waiverAdvice = "；确需如此办理的，请在本步骤的「无需审批的办件」中写明原因"
+
+// warnOnPath warns of a fault of the line called name, once. Its example is the path to the state s,
+// which stands at e.at.
+func (e *explorer) warnOnPath(name string, s state, code, fault, remedy string) {
+	if slices.ContainsFunc(e.warnings, func(w Flaw) bool {
+		return w.Code == code && (w.Line == name || code == "clock.lapses")
+	}) {
+		return
+	}
+	delete(e.examples, e.at.Line) // it may be that of another path
+	path := "发起" + e.describeExample(s.form)
+	for _, v := range s.Known {
+		path += textIf(e.d.Line(v.Name) != nil && v.Name != e.at.Line, " → "+e.d.displayName(v.Name)+v.Text)
+	}
+	message := e.d.displayName(name) + "：" + fault + "。示例路径：" + path + " → " + e.at.Message + "。" + remedy
+	e.warnings = append(e.warnings, Flaw{Code: code, Line: name, Message: message})
+}
+
+// warnOfEarlyEffect warns that the line called name pays or grants too early. but says in Chinese how the case stands.
+func (e *explorer) warnOfEarlyEffect(name string, s state, but string) {
+	if e.d.Stage(name) != nil {
+		e.warnOnPath(name, s, "pays.early", "款项已支付，"+but, "请将付款移至最后一个审批环节之后"+waiverAdvice)
+		return
+	}
+	e.warnOnPath(name, s, "grant.early", "本步骤的内容易被视为已批准，"+but,
+		"请将本步骤移至最后一个审批环节之后并仅用于已批准的办件，或写明其并非最终决定"+waiverAdvice)
+}
+
+// followLine warns of what the line l does in the state s, and returns the effects after it.
+func (e *explorer) followLine(l Line, s state) effects {
+	v := &s.verdict
+	v.executing = v.executing || l.Phase != "" || (l.Every != nil && v.consent != "")
+	if v.consent != "" && e.d.marksProgress(l, v.executing) {
+		v.given = ""
+		v.paid = ""
+		v.mayDeny = v.mayDeny || v.executing
+	}
+
+	isInterim := l.Copy != nil || (l.Show != nil && l.Show.For != nil) // it may tell of the consent of an earlier stage
+	isApproved := v.consent != "" && len(v.refusals)+len(v.returns) == 0 && !v.mayDeny && !v.executing
+	switch says := e.says[l.Name]; {
+	case says == MeansConsent && len(v.refusals) > 0 && l.Unapproved == "":
+		e.warnOfEarlyEffect(l.Name, s, "但此前已有环节不同意")
+	case says == MeansConsent && (v.consent == "" || !isInterim), says == mayGrant && isApproved:
+		v.given = e.noteGiven(l, s)
+	case says == MeansRefusal && !v.mayDeny && !isInterim:
+		v.denied = l.Name
+	}
+
+	switch {
+	case l.TurnsDown() && v.given != "":
+		e.warnOfEarlyEffect(v.given, s, "但办件仍可能不通过")
+	case isApproval(&l) && v.denied != "":
+		e.warnOnPath(v.denied, s, "denial.approved", "本步骤适用于不予批准的办件，但已批准的办件也会经过本步骤",
+			"请为批准和不予批准分别设置内容；不予批准的步骤仅可由不同意的答复转入，其后须紧接「未通过」的办结步骤")
+	case isApproval(&l) && v.consent == "": // the line says why nobody consents
+		v.given, v.raised = "", nil
+	}
+
+	e.warnOfLapse(l, s)
+	e.warnOfMissingSigner(l, s)
+	e.warnOfRequestedAmount(l, s)
+	return v.effects
+}
+
+// marksProgress reports whether time passes or work is reported at the line l, so that a later refusal concerns
+// something new. Before the execution only the applicant's work counts, because the work of others may be the
+// preparation of a further approval.
+func (d *Definition) marksProgress(l Line, executing bool) bool {
+	if l.Ask == nil {
+		return l.Wait != nil || l.Every != nil
+	}
+	isApplicants := l.Ask.Who.isFiler() || slices.Contains(d.Starts, l.Ask.Who.Role)
+	return l.Ask.Anytime || (!asksConsent(&l) && !l.Ask.recordsPayment() && (executing || isApplicants))
+}
+
+// noteGiven returns the new value of effects.given after the line l has made a payment or a grant. It warns if a stage
+// that runs parallel to l may not have consented yet.
+func (e *explorer) noteGiven(l Line, s state) string {
+	v := s.verdict
+	undecided := v.consent == "" || e.d.areParallel(v.consent, l.Name)
+	paysRest := func(o *Line) bool { return l.Ask != nil && o.Ask.recordsPayment() && e.d.isLater(o.Name, l.Name) }
+	if l.Unapproved != "" || (!undecided && (e.d.isPeriodic(l) || e.d.hasLine(paysRest))) {
+		return v.given
+	}
+	for _, o := range e.d.Lines() {
+		mayRefuse := o.Nonbinding == "" && !v.executing &&
+			(o.Open != nil || slices.Contains(e.d.meaningsOf(*o), MeansRefusal))
+		if canConsent(o) && (undecided || mayRefuse) && e.d.areParallel(o.Name, l.Name) {
+			e.warnOfEarlyEffect(l.Name, s, "但同时办理的"+e.d.displayName(o.Name)+"可能尚未同意")
+		}
+	}
+	return cmp.Or(v.given, l.Name)
+}
+
+func (d *Definition) isPeriodic(l Line) bool {
+	return slices.ContainsFunc(d.enclosingLists(l.Name), func(outer enclosingList) bool {
+		return outer.line.Every != nil
+	})
+}
+
+func canConsent(l *Line) bool { return l.Open != nil || asksConsent(l) }
+
+// followResult warns of what the line l does by ending with an answer in the state s, and returns the effects after it.
+func (e *explorer) followResult(l Line, code procedure.Answer, s state) effects {
+	v := &s.verdict
+	consents := e.judgeResult(l, code, verdict{}).consent != ""
+	a := cmp.Or(e.d.answerOf(Value{Name: l.Name, Is: string(code)}), &Answer{Means: MeansDone, SkipsForm: true})
+	e.locateAtLine(l)
+	v.raised = e.addRaisedFields(l, *a, v.raised)
+	if asksConsent(&l) && l.Nonbinding == "" && e.d.eachAround(l.Name) != nil {
+		v.ofUnits = v.ofUnits.With(Value{Name: l.Name, Is: string(code)})
+	}
+	if consents && v.consent == "" && v.given != "" {
+		e.warnOfEarlyEffect(v.given, s, "但办件尚未经任何人同意")
+	}
+
+	// A consent after a payment allows a further instalment. A payment with a condition is taken to be one of several
+	// alternatives, and not an instalment.
+	isInstalment := consents && v.paid != "" && len(e.d.Line(v.paid).When) == 0
+	if isInstalment || (!a.SkipsForm && e.entersAmount(l)) {
+		v.paid = ""
+	}
+
+	v.seconded = v.seconded || (consents && e.d.recordsPayment() && !e.d.isGivenByPayer(l))
+	if a.Pays {
+		e.warnOfApprovingPayer(l, s)
+		e.warnOfUntieredAmount(l, s)
+		e.warnOfRaisedAmount(l, s)
+		e.warnOfSecondPayment(l, s)
+		v.given, v.paid = e.noteGiven(l, s), l.Name
+	}
+
+	switch means := e.d.meaningOf(l, *a); {
+	case means == MeansReturn || code == procedure.Return: // the application is decided anew
+		v.given, v.denied = "", ""
+	case means == MeansRefusal || e.soundsLikeDenial(a.Label):
+		v.mayDeny = true
+	case consents:
+		v.raised, v.mayDeny = e.d.unseenAt(l, v.raised), false
+	}
+
+	if consents && (v.consent == "" || lineIndex(e.d.Order, l.Name) >= 0) { // lanes after an approval carry it out
+		v.timed = s.clocks
+	}
+	return v.effects
+}
+
+// soundsLikeDenial reports whether the label of an answer turns something down.
+func (e *explorer) soundsLikeDenial(label string) bool {
+	return cached(e.denials, label, func() bool { return denialPattern.MatchString(label) })
+}
+
+// warnOfLapse warns if an approved case waits at the line l while a lapsing clock runs. One that was started after the
+// approval is a period of validity, which may run until the payment is due.
+func (e *explorer) warnOfLapse(l Line, s state) {
+	v := s.verdict
+	awaitsAnswer := l.Ask != nil && !l.Ask.Corrects
+	awaitsPeriod := l.Ask == nil && l.Clock == nil && len(e.d.periodsOf(l)) > 0
+
+	waits := awaitsAnswer || awaitsPeriod || l.Wait != nil
+	isAhead := func(o *Line) bool { return canConsent(o) && !e.d.isLater(l.Name, o.Name) && !e.d.isInChange(o.Name) }
+	for _, clock := range e.d.Clocks {
+		if !waits || clock.Lapses == "" || s.clocks[clock.Name] != clockRunning || v.consent == "" ||
+			len(v.refusals)+len(v.returns) > 0 {
+			continue
+		}
+		if l.Ask.recordsPayment() ||
+			(v.timed[clock.Name] != 0 && (v.executing || !e.d.hasLine(isAhead))) {
+			e.warnOnPath(l.Name, s, "clock.lapses", "办件已批准，但时限「"+clock.Title+"」仍在计时，到期将导致办件失效",
+				"请在本步骤之前添加结束该时限的步骤；批准后另有有效期的，请另设时限，自批准后起算")
+		}
+	}
+}
+
+// warnOfMissingSigner warns of a letter that its addressee signs. After several bodies have consented side by side, it
+// also warns if the author has written no signature, or that of an earlier stage in a body which has decided nothing.
+func (e *explorer) warnOfMissingSigner(l Line, s state) {
+	const remedy = "请在「出具文书」步骤中指定落款：由牵头单位落款的，选择其审批环节的办理单位；联合落款的，选择「同意的单位」"
+	if l.Issue == nil {
+		return
+	}
+
+	approvers, written := e.d.lastApprovers(l, s.Known.With(s.verdict.ofUnits...)), e.source.Line(l.Name)
+	isOfUnits := func(name string) bool { return e.d.Stage(name).Who.At == Unit && s.Known.Get(name).Is == "" }
+	signer, _ := e.d.splitAnswerVariable(strings.Trim(l.Issue.Signed, "{}"))
+	coversSigner := func(name string) bool { return !e.d.isLater(name, signer) || e.d.isSameBody(name, signer) }
+	switch {
+	case l.Issue.Signed != "" && l.Issue.Signed == l.Issue.To:
+		e.warnOnPath(l.Name, s, "issue.signer", "落款单位与收文单位相同",
+			"请将落款改为「同意的单位」或作出决定环节的办理单位")
+	case (len(approvers) < 2 && !slices.ContainsFunc(approvers, isOfUnits)) || e.d.isSignedByChooser(l, s.Known):
+	case (written == nil || written.isUnsigned()) && slices.Contains(l.Issue.variables(), CaseApprover):
+		e.warnOnPath(l.Name, s, "issue.signer", "多个单位同时同意，但文书未指定落款，将由各单位联合落款", remedy)
+	case signer != "" && !asksConsent(e.d.Line(signer)) && !slices.ContainsFunc(approvers, coversSigner):
+		e.warnOnPath(l.Name, s, "issue.signer",
+			"多个单位同时同意，但落款为"+e.d.displayName(signer)+"的办理单位，该单位未作出决定", remedy)
+	}
+}
+
+// warnOfEmptyField warns if a field that was left empty decides at the line l whether the case gets an approval.
+func (e *explorer) warnOfEmptyField(l Line, s state, values Values) {
+	isEmpty := func(name string) bool { return e.isLeftEmpty(name, values) }
+	failsAnyway := func(t Test) bool { return !values.holds(t) && !slices.ContainsFunc(namesIn(t), isEmpty) }
+	isUpperLimit := func(t Test) bool { return t.Not && len(t.Is) == 0 && isEmpty(t.Of) }
+	var tests []Test
+	switch asks := slices.ContainsFunc(flattenLines([]Line{l}), canConsent); {
+	case slices.ContainsFunc(l.When, failsAnyway):
+	case l.Go != "" || l.End != nil, asks && !values.Hold(l.When) && !slices.ContainsFunc(l.When, isUpperLimit):
+		// Of the skipped approvals, only the top tier is checked. It is the one without an upper limit.
+		tests = l.When
+	case asks && values.Hold(l.When) && l.Ask != nil:
+		tests = slices.Concat(slicex.Map(l.Ask.Answers, func(a Answer) []Test { return a.When })...)
+	}
+
+	if name := findFirst(namesIn(tests...), isEmpty); name != nil {
+		e.at = Flaw{
+			Line:    l.Name,
+			Message: e.d.displayName(*name) + "未填写，" + textIf(!values.Hold(l.When), "跳过") + e.d.displayName(l.Name),
+		}
+		e.warnOnPath(
+			l.Name,
+			s,
+			"when.empty",
+			"条件引用的"+e.d.displayName(*name)+"允许留空，留空时可能绕过应有的审批",
+			"请将该字段设为必填；属于计算字段的，请将其引用的字段设为必填",
+		)
+	}
+}
+
+// warnOfSkippedTier warns if a figure lets a case skip the approval l although its amount is large: the figure is an
+// upper limit above which no other condition holds, or it is compared with only a part of the amount that is paid.
+func (e *explorer) warnOfSkippedTier(l Line, s state, values Values) {
+	failed := slices.DeleteFunc(slices.Clone(l.When), values.holds)
+	if len(failed) != 1 || !slices.ContainsFunc(flattenLines([]Line{l}), canConsent) {
+		return
+	}
+
+	t := failed[0]
+	limit, _ := t.threshold()
+	takesOver := func(o Test) bool {
+		least, _ := o.threshold()
+		return o.Of == l.Name || (o.Of == t.Of && least >= limit && values.holds(o))
+	}
+	consentJumps := func(a Answer) bool { return a.agrees() && a.Then != "" }
+	jumpsByAmount := func(o *Line) bool { return o.Go != "" && slices.Contains(namesIn(o.When...), t.Of) }
+
+	// A jump by amount, or after consent, also counts as a next tier. The lines that it skips are for larger amounts.
+	hasNextTier := slices.ContainsFunc(e.conditions, takesOver) || e.d.hasLine(jumpsByAmount) ||
+		(l.Ask != nil && slices.ContainsFunc(l.Ask.Answers, consentJumps))
+	total := findFirst(e.d.Form, func(o Field) bool {
+		return (o.op() == OpSum || o.op() == OpProduct) && slices.Contains(o.sources(), t.Of) &&
+			slices.Contains(e.amounts, o.Name)
+	})
+
+	e.at = Flaw{Line: l.Name, Message: "跳过" + e.d.displayName(l.Name)}
+	hasBothLimits := len(slices.Compact(namesIn(l.When...))) < len(l.When)
+	switch {
+	case limit <= 1 || (cmp.Or(e.d.Field(t.Of), &Field{}).Type != procedure.FieldMoney && !hasBothLimits):
+		// The condition does not mark an approval tier, so there is nothing to warn of.
+	case t.Not && !hasNextTier:
+		e.warnOnPath(
+			l.Name,
+			s,
+			"tier.limit",
+			e.d.displayName(t.Of)+"超过本档上限后无对应的审批档次，数额较大的办件将缺少审批",
+			"请取消上限，或在上限之上增设一档",
+		)
+	case !t.Not && total != nil && !slices.Contains(namesIn(e.conditions...), total.Name):
+		e.warnOnPath(
+			l.Name,
+			s,
+			"tier.part",
+			"条件仅依据"+e.d.displayName(t.Of)+"，但实际支付的是"+e.d.displayName(total.Name)+"，大额付款也可能不经过本环节",
+			"请将条件改为依据"+e.d.displayName(total.Name),
+		)
+	}
+}
+
+// isLeftEmpty reports whether a field was asked for and has no value. An unticked checkbox or multiple choice does not
+// count as empty. Neither does a number for which some condition tests whether it is above zero.
+func (e *explorer) isLeftEmpty(name string, values Values) bool {
+	f := e.d.Field(name)
+	asksForAny := func(t Test) bool {
+		least, ok := t.threshold()
+		return ok && t.Of == name && least <= 1
+	}
+	isUnasked := func(source string) bool {
+		o := cmp.Or(e.d.Field(source), &Field{})
+		return !values.Hold(o.When) || (o.At != "" && values.Get(o.At).Is == "")
+	}
+
+	return f != nil &&
+		values.Get(name).Is == "" &&
+		f.Type != procedure.FieldYes &&
+		f.Type != procedure.FieldChoices &&
+		!slices.ContainsFunc(e.conditions, asksForAny) &&
+		!slices.ContainsFunc(e.d.withSources([]string{name}), isUnasked)
+}

@@ -1,0 +1,227 @@
+package flow
+
+import (
+	"fmt"
+	"maps"
+	"math/rand/v2"
+	"slices"
+	"strconv"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow/solver"
+	"gongzhi/rules"
+	"gongzhi/test/need"
+)
+
+func reaches(of string, n int64) Test { return Test{Of: of, AtLeast: &n} }
+
+func share(of string, num, den int64, strict bool, base string) Test {
+	return Test{Of: of, Share: &Share{rules.Ratio{Num: num, Den: den, Strict: strict}, base}}
+}
+
+func not(t Test) Test {
+	t.Not = !t.Not
+	return t
+}
+
+// withFields is 一般申请 with more fields, each titled by its name.
+func withFields(fields ...Field) *Definition {
+	d := Template("simple")
+	for _, f := range fields {
+		f.Title = f.Name
+		d.Form = append(d.Form, f)
+	}
+	return d
+}
+
+// askIf adds a last stage with conditions.
+func (d *Definition) askIf(name string, tests ...Test) *Definition {
+	l := ask(name)
+	l.When = tests
+	d.insert("done", l)
+	return d
+}
+
+func TestABoundedFieldReachesEveryThreshold(t *testing.T) {
+	t.Parallel()
+	fund := Template("fund")
+	large := ask("large")
+	large.When = []Test{reaches("budget", 5_000_000)}
+	fund.insert("few_ayes", large)
+	require.Empty(t, Check(fund).Flaws)
+
+	bounded := func(most int64) *Definition {
+		return withFields(Field{Name: "all", Type: procedure.FieldNumber, Most: most},
+			Field{Name: "came", Type: procedure.FieldNumber, Within: "all", At: "review"}).
+			askIf("large", reaches("came", 100))
+	}
+	require.Empty(t, Check(bounded(100)).Flaws)
+	require.Equal(t, []string{"order.unreachable large"}, codes(Check(bounded(99)).Flaws))
+}
+
+func TestAStageWithoutAnAnswerForLargeSumsIsRefused(t *testing.T) {
+	t.Parallel()
+	d := withFields(Field{Name: "quota", Type: procedure.FieldMoney}, Field{
+		Name:   "sum",
+		Type:   procedure.FieldMoney,
+		Within: "quota",
+	})
+	for i := range d.Stage("review").Answers {
+		d.Stage("review").Answers[i].When = []Test{not(reaches("sum", 1_000_000))}
+	}
+	flaws := Check(d).Flaws
+	require.Equal(t, []string{"answer.none review"}, codes(flaws))
+	require.Contains(t, flaws[0].Message, "（例如：「quota」为 10,000.00 元、「sum」为 10,000.00 元）")
+	d.Field("quota").Most = 999_999
+	require.Empty(t, Check(d).Flaws)
+}
+
+func TestAnEarlierValueThatLeavesNoWayOnIsADeadEnd(t *testing.T) {
+	t.Parallel()
+	counted := func(at string) *Definition {
+		d := withFields(Field{Name: "all", Type: procedure.FieldNumber, At: at}, Field{
+			Name:   "came",
+			Type:   procedure.FieldNumber,
+			Within: "all",
+			At:     "count",
+		})
+		d.insert("done", ask("count"), Line{Name: "few", When: []Test{not(reaches("came", 10))}, Go: "count"})
+		return d
+	}
+	require.Contains(t, fmt.Sprint(Check(counted("")).Flaws), "order.dead_end", "fewer than ten are entitled")
+	require.Empty(t, Check(counted("count")).Flaws)
+}
+
+// Propagation alone would raise these values step by step to ten thousand billion.
+func TestContradictorySharesAreDecidedAtOnce(t *testing.T) {
+	t.Parallel()
+	flaws := func(tests ...Test) []string {
+		return codes(Check(withFields(Field{Name: "a", Type: procedure.FieldMoney},
+			Field{Name: "b", Type: procedure.FieldMoney}).askIf("x", tests...)).Flaws)
+	}
+	require.Equal(t, []string{"order.unreachable x"},
+		flaws(share("b", 1, 2, true, "a"), not(share("b", 2, 4, true, "a"))))
+	require.Equal(t, []string{"order.unreachable x"},
+		flaws(share("b", 999, 1000, false, "a"), not(share("b", 998, 999, false, "a"))))
+	require.Empty(t,
+		flaws(share("b", 1, 3, false, "a"), not(share("b", 1, 3, true, "a")), reaches("a", 9_999_999_999_998)))
+}
+
+// randomNumbers is a definition with small numbers, filled in at the filing and at two stages.
+func randomNumbers(r *rand.Rand) (*Definition, []Test) {
+	var fields []Field
+	var tests []Test
+	stage := 0
+	for i := range 2 + r.IntN(3) {
+		stage = min(2, stage+r.IntN(2))
+		f := Field{
+			Name:     fmt.Sprint("n", i),
+			Type:     procedure.FieldNumber,
+			Most:     1 + r.Int64N(5),
+			At:       []string{"", "review", "second"}[stage],
+			Optional: r.IntN(5) == 0,
+		}
+
+		if i > 0 && r.IntN(3) > 0 {
+			f.Within = fields[r.IntN(i)].Name
+		}
+
+		for range r.IntN(3) {
+			den := 1 + r.Int64N(4)
+			if i > 0 && r.IntN(2) == 0 {
+				tests = append(tests, share(f.Name, 1+r.Int64N(den), den, r.IntN(2) == 0, fields[r.IntN(i)].Name))
+			} else {
+				tests = append(tests, reaches(f.Name, r.Int64N(6)))
+			}
+		}
+
+		fields = append(fields, f)
+	}
+
+	return withFields(fields...).askIf("second").askIf("last", tests...), tests
+}
+
+// lawful reports whether the intake takes the numbers of a form.
+func lawful(d *Definition, form Values) bool {
+	r := &formReader{intake: intake{Published: &Published{Definition: d}}, values: form}
+	for _, v := range form {
+		if f := d.Field(v.Name); f.Type == procedure.FieldNumber {
+			r.checkNumber(*f, v.Is)
+		}
+	}
+	return len(r.findings) == 0
+}
+
+// everyForm is explorer.forms by brute force.
+func everyForm(d *Definition) func(old Values, stage string) []Values {
+	return func(old Values, stage string) []Values {
+		all := []Values{old}
+		for _, f := range d.Form {
+			if f.Type != procedure.FieldNumber || f.At != stage {
+				continue
+			}
+			var next []Values
+			for _, form := range all {
+				if f.Optional {
+					next = append(next, form)
+				}
+				for n := range f.Most + 1 {
+					next = append(next, form.With(Value{Name: f.Name, Is: strconv.FormatInt(n, 10)}))
+				}
+			}
+			all = slices.DeleteFunc(next, func(form Values) bool { return !lawful(d, form) })
+		}
+		return all
+	}
+}
+
+func TestProperty_TheCheckerFindsExactlyTheFeasibleOutcomes(t *testing.T) {
+	t.Parallel()
+	need.Time(t)
+	r := rand.New(rand.NewPCG(1, 2))
+	for range 100 {
+		d, tests := randomNumbers(r)
+		outcomes := func(forms func(Values, string) []Values) []string {
+			found := map[string]bool{}
+			for _, filed := range forms(nil, "") {
+				for _, reviewed := range forms(filed, "review") {
+					for _, form := range forms(reviewed, "second") {
+						require.True(t, lawful(d, form))
+						found[joinWords(tests, func(t Test) string {
+							return fmt.Sprint(form.meetsIgnoringNot(t))
+						})] = true
+					}
+				}
+			}
+			return slices.Sorted(maps.Keys(found))
+		}
+
+		want := outcomes(everyForm(d))
+		require.Equal(t, want, outcomes(newExplorer(&checker{d: d}).sampleForms), "%s", d.Text())
+		reachable := slices.Contains(want, joinWords(tests, func(Test) string { return "true" }))
+		require.Equal(t, reachable, len(Check(d).Flaws) == 0, "%s", d.Text())
+	}
+}
+
+func TestProperty_MonthsAreSolvedAsTheyAreTested(t *testing.T) {
+	t.Parallel()
+	need.Time(t)
+	for _, gap := range []Gap{
+		{N: 1, Unit: calendar.Month},
+		{N: 7, Unit: calendar.Month},
+		{N: 80, Unit: calendar.Year},
+		{N: 3, Unit: calendar.Day},
+	} {
+		q := solver.AtLeastAfter(1, 0, gap.span())
+		for day := int64(-30_000); day < 1500; day += 13 {
+			require.True(t, q.Up(q.Down(day)) <= day && q.Up(q.Down(day)+1) > day, "%v before %s",
+				gap, solver.DayOf(day))
+			require.True(t, q.Adds[0] <= q.Up(day)-day && q.Up(day)-day <= q.Adds[1], "%v after %s",
+				gap, solver.DayOf(day))
+		}
+	}
+}

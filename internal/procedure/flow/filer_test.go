@@ -1,0 +1,120 @@
+package flow
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/procedure"
+)
+
+func TestTheFilerIsTestedByPostAndNeverConsents(t *testing.T) {
+	t.Parallel()
+	leader := func(posts ...procedure.Role) Leader {
+		return Leader{Person: NamedPerson{Login: "li", Name: "李某"}, Posts: posts}
+	}
+	for name, c := range map[string]struct {
+		change func(d *Definition)
+		flaw   string
+	}{
+		"nobody approves a leader's leave": {
+			func(d *Definition) { d.Line("head").When[0].Or = nil },
+			"consent.missing granted",
+		},
+		"he approves his own": {
+			func(d *Definition) { d.Stage("deputy").Who = Who{At: CaseFiler} },
+			"consent.missing granted",
+		},
+		"a post that cannot file": {
+			func(d *Definition) { d.Line("deputy").When[0].Is = []string{"department.clerk"} },
+			"when.value deputy",
+		},
+		"a post with two leaders": {
+			func(d *Definition) {
+				d.Stage("deputy").Who.Leaders = []Leader{leader(procedure.StreetOffice), leader(procedure.StreetOffice)}
+			},
+			"seat.leaders deputy",
+		},
+	} {
+		d := Template("leave")
+		require.Empty(t, Check(d).Flaws)
+		c.change(d)
+		require.Contains(t, codes(Check(d).Flaws), c.flaw, name)
+	}
+}
+
+func TestOnlyACoauthorsSilenceIsConsent(t *testing.T) {
+	t.Parallel()
+	flaws := func(coauthor bool, days int, decided bool) []string {
+		d, asked := newApplication(), newApproval("asked")
+		asked.Ask.Silence = Onward
+		asked.Ask.Coauthor = coauthor
+		asked.Ask.Within = []Period{{N: days, Unit: calendar.Workday}}
+		d.insert(map[bool]string{true: "review", false: "done"}[decided], asked)
+		return codes(Check(d).Flaws)
+	}
+	require.Empty(t, flaws(true, 15, true))
+	require.Equal(t, []string{"silence asked"}, flaws(false, 15, true))
+	require.Equal(t, []string{"silence asked"}, flaws(true, 14, true))
+	require.Equal(t, []string{"silence asked"}, flaws(true, 15, false))
+}
+
+func TestAPaperOfTheApplicationIsPrivateOrWarnedAbout(t *testing.T) {
+	t.Parallel()
+	isWarned := func(change func(*Definition)) bool {
+		d := newApplication()
+		d.Form = append(d.Form, Field{Name: "paper", Title: "病历", Type: procedure.FieldFile})
+		change(d)
+		warnings := d.Warnings(func(procedure.Seat) (int, int) { return 1, 0 })
+		return findFirst(warnings, func(f Flaw) bool { return f.Code == "papers.open" }) != nil
+	}
+	require.True(t, isWarned(func(*Definition) {}))
+	require.False(t, isWarned(func(d *Definition) { d.Field("paper").Only = []string{"review"} }))
+	require.False(t, isWarned(func(d *Definition) { d.Confined = true }))
+}
+
+func TestDaysIncludeBothEndsAndReceiptsDiffer(t *testing.T) {
+	t.Parallel()
+	for last, days := range map[string]any{"2028-02-28": int64(1), "2028-03-01": int64(3), "2028-02-27": nil} {
+		require.Equal(t, days, readAt(t, "leave", "", `"first":"2028-02-28","last":"`+last+`"`).derived["days"], last)
+	}
+
+	earlier, err := Publish(templateOfFormat10("expenses").Text(), "XW", "xw-own", 1)
+	require.NoError(t, err)
+	for numbers, repeats := range map[[2]string]bool{{"7", "7"}: true, {"7", "8"}: false, {"", ""}: false} {
+		row := func(i int) object {
+			return object{"day": "2026-11-02", "item": "纸", "amount": 1, "number": numbers[i]}
+		}
+		form := mustMarshal(object{"receipts": []object{row(0), row(1)}})
+		r, err := intake{noEarlierCases{}, earlier}.readForm(t.Context(), form, procedure.Filer{}, friday)
+		require.NoError(t, err)
+		require.Equal(t, repeats,
+			findFirst(r.findings, func(f procedure.Finding) bool { return f.Code == "form.twice" }) != nil, numbers)
+	}
+}
+
+func TestTickedChoicesAreCountedAndAShareMayExceedOne(t *testing.T) {
+	t.Parallel()
+	d := household()
+	d.Form = append(
+		d.Form,
+		Field{
+			Name:     "ticked",
+			Title:    "项数",
+			Type:     procedure.FieldNumber,
+			Computed: &Computed{Op: OpCount, Of: []string{"needs"}},
+		},
+		Field{Name: "wanted", Title: "申请面积", Type: procedure.FieldNumber, Places: 2},
+	)
+
+	d.askIf("several", reaches("ticked", 2)).askIf("larger", share("wanted", 3, 2, true, "area"))
+	require.Empty(t, Check(d).Flaws)
+	form := householdForm(object{"needs": []string{"残疾", "失业"}, "area": 200, "wanted": 301})
+
+	r, err := intake{district{}, &Published{Definition: d}}.readForm(t.Context(), form, procedure.Filer{}, friday)
+	require.NoError(t, err)
+	require.Equal(t, int64(2), r.derived["ticked"])
+	require.True(t, r.values.Hold(d.Line("larger").When))
+	require.False(t, r.values.With(Value{Name: "wanted", Is: "300"}).Hold(d.Line("larger").When))
+}

@@ -1,0 +1,233 @@
+package flow
+
+import (
+	"slices"
+
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
+)
+
+// graph is the control-flow graph of a definition. It has every path that a case can take, and some that none can: a
+// condition may come out either way, unless it is one that the graph was asked to decide. So what holds on all its
+// paths holds for all cases.
+type graph struct {
+	d     *Definition
+	after map[string]string // the line that follows each line; the last of a lane is followed by what follows the lanes
+	nodes []*vertex         // the first is where a case begins
+}
+
+// vertex is a line, with the last answers of the stages that decided conditions read.
+type vertex struct {
+	line  *Line
+	known Values
+	arcs  []arc
+}
+
+type arc struct {
+	from, to *vertex
+	done     bool // the line was carried out: not skipped, returned, left unanswered or left without its fields
+	returns  bool // a return or a correction
+	answer   procedure.Answer
+	// replaces names the display that the answer reports as held on paper, or is empty.
+	replaces string
+}
+
+// newGraph builds d's control-flow graph. It evaluates the conditions of the lines in decided, which may read only
+// answers of stages; every other condition gets an arc for both results.
+func newGraph(d *Definition, decided []string) *graph {
+	g := &graph{d: d, after: map[string]string{}}
+	g.linkSuccessors(d.Order, "")
+	var tracked []string
+	for _, name := range decided {
+		for _, t := range d.Line(name).When {
+			tracked = append(tracked, t.Of)
+		}
+	}
+
+	at := func(name string, known Values) *vertex {
+		i := slices.IndexFunc(g.nodes, func(v *vertex) bool {
+			return v.line.Name == name && !slices.ContainsFunc(tracked, func(stage string) bool {
+				return v.known.Get(stage).Is != known.Get(stage).Is
+			})
+		})
+		if i < 0 {
+			i, g.nodes = len(g.nodes), append(g.nodes, &vertex{line: d.Line(name), known: known})
+		}
+		return g.nodes[i]
+	}
+
+	at(d.Order[0].Name, nil)
+	for i := 0; i < len(g.nodes); i++ {
+		v := g.nodes[i]
+		l, certain := v.line, slices.Contains(decided, v.line.Name)
+		add := func(to string, answer procedure.Answer, done bool) {
+			known := v.known
+			if answer != procedure.NoAnswer && slices.Contains(tracked, l.Name) {
+				known = known.With(Value{Name: l.Name, Is: string(answer)})
+			}
+			a := arc{
+				from:    v,
+				done:    done,
+				returns: answer == procedure.Return,
+				answer:  answer,
+			}
+			if to != "" {
+				a.to = at(to, known)
+			}
+			v.arcs = append(v.arcs, a)
+		}
+
+		if len(l.When) > 0 && (!certain || !v.known.Hold(l.When)) {
+			add(g.after[l.Name], procedure.NoAnswer, false)
+		}
+		if !certain || v.known.Hold(l.When) {
+			g.addExits(l, add)
+		}
+	}
+
+	g.addCorrectionArcs()
+	return g
+}
+
+// linkSuccessors fills in g.after for a list and its nested lists. after is the line that follows the list.
+func (g *graph) linkSuccessors(list []Line, after string) {
+	for _, l := range slices.Backward(list) {
+		g.after[l.Name] = after
+		for _, inner := range l.Lists() {
+			g.linkSuccessors(inner, after)
+		}
+		after = l.Name
+	}
+}
+
+// addExits calls add for each line that can follow l when l's condition holds; to is "" after an end, and done is
+// arc.done. A direct return needs no arc of its own: Advance skips only lines whose inputs are unchanged.
+func (g *graph) addExits(l *Line, add func(to string, answer procedure.Answer, done bool)) {
+	next := func(to string) string {
+		if to == "" || to == Onward {
+			return g.after[l.Name]
+		}
+		return to
+	}
+	switch {
+	case l.End != nil, l.Go == Back:
+		add("", procedure.NoAnswer, true)
+	case len(l.Lists()) > 0:
+		for _, inner := range l.Lists() {
+			add(inner[0].Name, procedure.NoAnswer, true)
+		}
+	case l.objectionStage() != "":
+		add(g.d.lineAfterObjections(*l, next("")), procedure.NoAnswer, true)
+		add(l.objectionStage(), procedure.NoAnswer, true)
+	case l.Phase != "":
+		add(next(""), procedure.NoAnswer, true)
+		for _, change := range slices.DeleteFunc(slices.Clone(g.d.Order), func(o Line) bool { return !o.isAnytime() }) {
+			add(change.Name, procedure.NoAnswer, true)
+		}
+	case l.Ask == nil:
+		add(next(l.Go), procedure.NoAnswer, true)
+	default:
+		for _, a := range g.d.exitsOf(*l) {
+			add(next(a.Then), a.Answer, !a.SkipsForm)
+		}
+	}
+}
+
+// addCorrectionArcs adds the arcs from a stage that corrects the application back to the first lines that have
+// read a field of it.
+func (g *graph) addCorrectionArcs() {
+	if !g.d.isCorrectable() {
+		return
+	}
+
+	names := append(g.d.fieldsAskedAt(""), string(procedure.AtCommunities))
+	var more []arc
+	for _, name := range names {
+		reads := func(v *vertex) bool { return slices.Contains(g.d.dependencies(*v.line), name) }
+		for _, reader := range g.search("", func(a arc) bool { return reads(a.from) }).order {
+			if !reads(reader) {
+				continue
+			}
+			for _, v := range g.nodes {
+				if v.line.Ask != nil && v.line.Ask.Corrects && g.d.isLater(v.line.Name, reader.line.Name) {
+					more = append(more, arc{from: v, to: reader, returns: true})
+				}
+			}
+		}
+	}
+
+	for _, a := range more {
+		a.from.arcs = append(a.from.arcs, a)
+	}
+}
+
+// markReplacement records that an answer of a stage stands for a display.
+func (g *graph) markReplacement(stage string, answer procedure.Answer, display string) {
+	for _, v := range g.nodes {
+		for i, a := range v.arcs {
+			if v.line.Name == stage && a.answer == answer {
+				v.arcs[i].replaces = display
+			}
+		}
+	}
+}
+
+// searchResult is the result of a breadth-first search.
+type searchResult struct {
+	order []*vertex
+	by    map[*vertex]arc
+	first map[*vertex]bool
+}
+
+// search returns the vertices that a breadth-first search reaches after the line from was carried out, or from the
+// filing if from is empty. Beyond the first step it follows no arc for which closed returns true.
+func (g *graph) search(from string, closed func(arc) bool) searchResult {
+	r := searchResult{by: map[*vertex]arc{}, first: map[*vertex]bool{}}
+	visit := func(a arc, first bool) {
+		if _, seen := r.by[a.to]; !seen && a.to != nil {
+			r.order = append(r.order, a.to)
+			r.by[a.to], r.first[a.to] = a, first
+		}
+	}
+
+	if from == "" {
+		visit(arc{to: g.nodes[0]}, true)
+	}
+
+	for _, v := range g.nodes {
+		for _, a := range v.arcs {
+			if v.line.Name == from && a.done {
+				visit(a, true)
+			}
+		}
+	}
+
+	for i := 0; i < len(r.order); i++ {
+		for _, a := range r.order[i].arcs {
+			if !closed(a) {
+				visit(a, false)
+			}
+		}
+	}
+
+	return r
+}
+
+// find returns a vertex at which a line can be carried out, or nil.
+func (r searchResult) find(line string) *vertex {
+	return slicex.First(r.order, func(v *vertex) bool {
+		return v.line.Name == line && slices.ContainsFunc(v.arcs, func(a arc) bool { return a.done })
+	})
+}
+
+// pathTo returns the arcs by which the search has reached a vertex, in order.
+func (r searchResult) pathTo(to *vertex) (arcs []arc) {
+	for v := to; r.by[v].from != nil; v = r.by[v].from {
+		arcs = append(arcs, r.by[v])
+		if r.first[v] {
+			break
+		}
+	}
+	slices.Reverse(arcs)
+	return arcs
+}

@@ -1,0 +1,355 @@
+package flow
+
+import (
+	"regexp"
+	"slices"
+
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
+)
+
+// This file checks that a district's copy of a library template keeps the order of steps that the law requires. A line
+// is any step of a definition, such as a notice, a wait or a jump. A stage is a line that asks somebody for an answer.
+//
+// Every rule says that between an origin and a consequence a case must pass a guard. The copy must obey each such rule
+// that holds in its template.
+//
+//   - An origin is the filing, a vote, or a failure: the line that is carried out when a vote lacks the quorum or the
+//     majority that the law fixes. A test is a condition of a line, such as that too few people have attended.
+//   - A consequence is a publication, the execution phase, an end or the next vote.
+//   - A guard is a set of legally required lines, one of which must be passed.
+//
+// A copy may name its lines differently. names[x] is the copy's name for the template's line x, or "" if the copy lacks
+// it, and names.translateLines looks up a whole list.
+
+// orderCheck compares the graph of a copy with that of its template.
+type orderCheck struct {
+	*comparison
+	theirs *graph // the graph of the template
+	ours   *graph // the graph of the copy
+}
+
+// orderRule is an origin, empty for the filing, and a guard, in the names of the template.
+type orderRule struct {
+	from  string
+	guard []string
+}
+
+// checkOrderKept adds flaws if some path through the copy bypasses or reorders a step that the law
+// fixes in the template.
+func (c *comparison) checkOrderKept() {
+	// The graphs evaluate the conditions of these lines. They follow both results of every other condition.
+	decidedByAnswers := slicex.Filter(c.lines, c.dependsOnlyOnAnswers)
+	o := orderCheck{
+		comparison: c,
+		theirs:     newGraph(c.template, decidedByAnswers),
+		ours:       newGraph(c.d, c.names.translateLines(decidedByAnswers)),
+	}
+
+	o.markDisplaysOnPaper()
+	for _, s := range c.meetings {
+		o.checkNoticeIsImmediate(s)
+	}
+
+	guards := o.listGuards()
+	origins := slices.Concat(c.failures, c.votes, []string{""}) // the empty name stands for the filing
+	for _, origin := range origins {
+		isBypassed := func(guard []string) bool {
+			return !o.checkRule(orderRule{origin, guard}, c.names[origin], c.names.translateLines(guard))
+		}
+
+		// One bypass violates many rules, so only the first is reported.
+		if slices.ContainsFunc(guards, isBypassed) {
+			return
+		}
+	}
+
+	o.checkOwnQuorums(guards)
+	o.checkMeetingOrder()
+	o.checkHandoverEnds()
+	o.checkNoFalseSuccess()
+}
+
+// markDisplaysOnPaper lets an answer with a fixed test count as the display that follows its stage in the template.
+// Such an answer reports a display that was held before the filing. In the copy it counts only with the same tests and
+// evidence, so every other way round the display is a bypass.
+func (o orderCheck) markDisplaysOnPaper() {
+	for _, l := range o.template.Lines() {
+		display := o.theirs.after[l.Name]
+		if l.Ask == nil || !slices.Contains(o.displays, display) {
+			continue
+		}
+
+		for _, model := range l.Ask.Answers {
+			if slices.ContainsFunc(model.When, func(t Test) bool { return t.Fixed }) {
+				o.theirs.markReplacement(l.Name, model.Answer, display)
+				o.markAnswersLike(model, o.names[l.Name], o.names[display])
+			}
+		}
+	}
+}
+
+// markAnswersLike lets the answers of the copy's stage that demand as much as model count as the copy's display.
+func (o orderCheck) markAnswersLike(model Answer, stage, display string) {
+	mine := o.d.Stage(stage)
+	if mine == nil {
+		return
+	}
+
+	for _, a := range mine.Answers {
+		keepsEvidence := a.Attachment || !model.Attachment
+		if keepsEvidence && sameTests(o.names.translateTests(model.When), a.When) {
+			o.ours.markReplacement(stage, a.Answer, display)
+		}
+	}
+}
+
+// dependsOnlyOnAnswers reports whether a line of the template has conditions, and all of them read a stage's answer.
+func (c *comparison) dependsOnlyOnAnswers(name string) bool {
+	conditions := c.template.Line(name).When
+	for _, condition := range conditions {
+		if c.template.Stage(condition.Of) == nil {
+			return false
+		}
+	}
+	return len(conditions) > 0
+}
+
+// countingStages returns the template's stages that enter a number of people to decide on: votes,
+// consultations and the like.
+func (o orderCheck) countingStages() []string {
+	all := slices.Clone(o.votes)
+	for _, l := range o.template.Lines() {
+		for _, t := range o.template.testsOf(*l) {
+			f := o.template.Field(t.Of)
+			if t.Share != nil && f.Type == procedure.FieldNumber && !slices.Contains(all, f.At) {
+				all = append(all, f.At)
+			}
+		}
+	}
+	return all
+}
+
+// listGuards returns the candidate guards. A guard is a set of template lines of which a case must pass at least one.
+// The candidates are all counting stages together, each legally fixed line alone, and each pair of displays. A
+// display is a notice with a legally fixed period. Where the template publishes a decision by one of two such notices,
+// a case need not pass a particular one, but it must pass one of the two.
+func (o orderCheck) listGuards() (all [][]string) {
+	if len(o.votes) > 0 {
+		all = append(all, o.countingStages())
+	}
+	for _, name := range o.lines {
+		all = append(all, []string{name})
+	}
+	for i, a := range o.displays {
+		for _, b := range o.displays[:i] {
+			all = append(all, []string{b, a})
+		}
+	}
+	return all
+}
+
+// searchAvoiding returns the vertices reachable after the line from without carrying out a line in guard. returns says
+// whether returns and corrections are followed too.
+func (g *graph) searchAvoiding(from string, guard []string, returns bool) searchResult {
+	return g.search(from, func(a arc) bool {
+		isReplaced := a.replaces != "" && slices.Contains(guard, a.replaces)
+		return (a.done && slices.Contains(guard, a.from.line.Name)) || isReplaced || (a.returns && !returns)
+	})
+}
+
+// searchWithoutTest returns the vertices reachable after the line from without passing the line named test or
+// taking any of the conditional jumps in all, whose order thus does not matter. It follows returns and corrections
+// only if from is empty.
+func (g *graph) searchWithoutTest(from, test string, all []string) searchResult {
+	return g.search(from, func(a arc) bool {
+		return a.from.line.Name == test || (a.done && slices.Contains(all, a.from.line.Name)) ||
+			(a.returns && from != "")
+	})
+}
+
+// checkRule reports whether the copy obeys r, and adds a flaw if not: after the line from, and without passing a line
+// in guard, the copy must reach no end, phase, vote or notice that the template does not. from and guard are r's lines
+// under the copy's names.
+func (o orderCheck) checkRule(r orderRule, from string, guard []string) bool {
+	failed := slices.Contains(o.failures, r.from)
+	returns := !slices.Contains(o.votes, r.from) // a count that has not failed may be returned for correction
+	allowed, found := o.theirs.searchAvoiding(r.from, r.guard, returns), o.ours.searchAvoiding(from, guard, returns)
+	if slices.Contains(o.failures, r.guard[0]) {
+		if failed {
+			return true // the next vote is an origin itself
+		}
+		allowed = o.theirs.searchWithoutTest(r.from, r.guard[0], o.failures)
+		found = o.ours.searchWithoutTest(from, guard[0], o.ourFailures())
+	}
+
+	possible := o.theirs.searchAvoiding(r.from, nil, true)
+	for _, v := range found.order {
+		l, theirs := v.line, o.names.templateName(v.line.Name)
+		var forbidden bool
+		switch {
+		case found.find(l.Name) != v:
+		case completesCase(l):
+			if theirs == "" { // a new end counts as the usual one
+				theirs = findLine(o.template.Order, completesCase).Name
+			}
+			forbidden = allowed.find(theirs) == nil
+		case l.End != nil && possible.find(theirs) == nil:
+			forbidden = !slices.ContainsFunc(allowed.order, func(v *vertex) bool { return v.line.End != nil })
+		case theirs == "" || allowed.find(theirs) != nil:
+		case l.End != nil || l.Phase != "" || slices.Contains(o.votes, theirs) || slices.Contains(o.displays, theirs):
+			forbidden = true
+		case failed && slices.Equal(r.guard, o.countingStages()):
+			// After a failed vote, any other line is forbidden too, unless the copy can also reach it before the vote.
+			forbidden = o.ours.searchAvoiding("", guard, true).find(l.Name) == nil
+		}
+
+		if forbidden {
+			o.reportBypass(found.pathTo(v), l, guard, failed)
+			return false
+		}
+	}
+
+	return true
+}
+
+// reportBypass adds a flaw that path reaches the line to without passing a line in guard, located at the path's first
+// jump that the template lacks. failed says that the path starts at a failed vote or quorum.
+func (o orderCheck) reportBypass(path []arc, to *Line, guard []string, failed bool) {
+	o.locateAtLine(*to)
+	for _, a := range path {
+		from, next := o.names.templateName(a.from.line.Name), o.names.templateName(a.to.line.Name)
+		if o.ours.after[a.from.line.Name] != a.to.line.Name &&
+			!slices.ContainsFunc(o.theirs.nodes, func(v *vertex) bool {
+				return v.line.Name == from &&
+					slices.ContainsFunc(v.arcs, func(b arc) bool { return b.to != nil && b.to.line.Name == next })
+			}) {
+			o.locateAtLine(*a.from.line)
+			break
+		}
+	}
+
+	var words string
+	for i, name := range guard {
+		if l := o.d.Line(name); l.Go != "" {
+			words += textIf(i > 0, "或") + "对“" + o.d.describeTests(l.When) + "”的判断"
+		} else {
+			words += textIf(i > 0, "或") + o.d.displayName(name)
+		}
+	}
+
+	o.addFlaw("fixed", "%s未经%s即可到达%s。法定步骤不得绕过",
+		textIf(failed, "到会人数不足或表决未通过后，"), words, o.d.displayName(to.Name))
+}
+
+// checkOwnQuorums adds a flaw if a vote can succeed without passing a quorum test that the district has added, or if
+// the path after failing that test bypasses one of guards that the template's first failed vote must pass.
+func (o orderCheck) checkOwnQuorums(guards [][]string) {
+	for _, own := range o.quorums {
+		if slices.ContainsFunc(guards, func(guard []string) bool {
+			return !o.checkRule(orderRule{o.failures[0], guard}, own, o.names.translateLines(guard))
+		}) {
+			return
+		}
+		for _, vote := range o.votes {
+			o.checkRule(orderRule{vote, o.failures[:1]}, o.names[vote], []string{own})
+		}
+	}
+}
+
+// ourFailures returns the copy's lines that are carried out when a vote has failed or lacks its quorum.
+func (o orderCheck) ourFailures() []string {
+	return slices.Concat(o.names.translateLines(o.failures), o.quorums)
+}
+
+// checkMeetingOrder adds a flaw if a vote can be reached before the meeting's day has been set, announced and waited
+// for, in that order.
+func (o orderCheck) checkMeetingOrder() {
+	for _, s := range o.meetings {
+		for _, step := range [][2]string{{s.stage, s.notice}, {s.notice, s.wait}} {
+			from, guard := o.names[step[0]], o.names.translateLines(step[1:])
+			found := o.ours.searchAvoiding(from, guard, true)
+			for _, vote := range o.names.translateLines(o.votes) {
+				if v := found.find(vote); v != nil && from != "" && len(guard) > 0 {
+					o.reportBypass(found.pathTo(v), v.line, guard, false)
+				}
+			}
+		}
+	}
+}
+
+// checkNoticeIsImmediate adds a flaw for each time-consuming line between the stage that sets a meeting's day and its
+// notice. The legal period is counted from that stage, so a delay would shorten the notice.
+func (o orderCheck) checkNoticeIsImmediate(s meetingCall) {
+	if s.stage == "" || s.notice == "" {
+		return
+	}
+	stage, notice := o.names[s.stage], o.names[s.notice]
+	for _, v := range o.ours.searchAvoiding(stage, []string{stage, notice}, true).order {
+		l := v.line
+		takesTime := l.Ask != nil || l.Open != nil || l.Call != nil || l.Wait != nil || len(o.d.periodsOf(*l)) > 0
+		if takesTime && l.Name != stage && l.Name != notice &&
+			o.ours.searchAvoiding(l.Name, []string{stage}, true).find(notice) != nil {
+			o.locateAtLine(*l)
+			o.addFlaw("fixed", "本步骤位于%s和会议通知之间，可能导致通知期不足法定天数。请将其移至%[1]s之前或通知之后",
+				o.d.displayName(stage))
+		}
+	}
+}
+
+// checkHandoverEnds adds a flaw if, in the execution phase, the copy reaches a handover end without passing a stage
+// that leads there in the template. A handover end completes a case without any legally fixed line, because another
+// body takes the matter over.
+func (o orderCheck) checkHandoverEnds() {
+	free := o.theirs.searchAvoiding("", o.lines, true)
+	early := o.theirs.search("", func(a arc) bool { return a.from.line.Phase != "" })
+	for _, end := range o.template.Lines() {
+		if !completesCase(end) || free.find(end.Name) == nil {
+			continue
+		}
+
+		var stages []string
+		for _, v := range o.theirs.nodes {
+			if slices.ContainsFunc(v.arcs, func(a arc) bool { return a.to != nil && a.to.line.Name == end.Name }) {
+				stages = append(stages, v.line.Name)
+			}
+		}
+
+		guard := o.names.translateLines(slices.Compact(stages))
+		for _, l := range o.d.Lines() {
+			theirs := o.names.templateName(l.Name)
+			if theirs == "" || early.find(theirs) != nil || slices.Contains(guard, l.Name) {
+				continue
+			}
+			found := o.ours.search(l.Name, func(a arc) bool { return slices.Contains(guard, a.from.line.Name) })
+			if v := found.find(o.names[end.Name]); v != nil {
+				o.reportBypass(found.pathTo(v), v.line, guard, false)
+				break
+			}
+		}
+	}
+}
+
+// successWords matches the usual words for a vote that has passed.
+var successWords = regexp.MustCompile(`(方案|表决|决定|会议|项目|已经?|获得?|一致)通过`)
+
+// checkNoFalseSuccess adds a flaw for a notice that says a vote has passed but lies between a failed vote and
+// the next meeting.
+func (o orderCheck) checkNoFalseSuccess() {
+	anew := o.names.translateLines(o.countingStages())
+	for _, s := range o.meetings {
+		anew = append(anew, o.names[s.stage])
+	}
+
+	before := o.ours.searchAvoiding("", anew, true)
+	for _, from := range o.ourFailures() {
+		for _, v := range o.ours.searchAvoiding(from, anew, true).order {
+			l := v.line
+			if l.Show != nil && before.find(l.Name) == nil && successWords.MatchString(l.Show.Title+"\n"+l.Show.Text) {
+				o.locateAtLine(*l)
+				o.addFlaw("fixed", "本公告在到会人数不足或表决未通过时也会发布，不得含有“%s”",
+					successWords.FindString(l.Show.Title+"\n"+l.Show.Text))
+			}
+		}
+	}
+}

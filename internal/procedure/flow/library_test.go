@@ -1,0 +1,198 @@
+package flow
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
+	"gongzhi/rules/identity"
+)
+
+type noEarlierCases struct{ district }
+
+func (noEarlierCases) CasesOfPerson(context.Context, procedure.Kind, string) ([]procedure.PersonCase, int64, error) {
+	return nil, 0, nil
+}
+
+// readAt reads the part of a template's form that a test cares about.
+func readAt(t *testing.T, template, stage, form string) *formReader {
+	t.Helper()
+	p, err := Publish(Template(template).Text(), "XW", "xw-own", 1)
+	require.NoError(t, err)
+	r, err := intake{noEarlierCases{}, p}.readForm(t.Context(), []byte("{"+form+"}"),
+		procedure.Filer{Stage: stage}, friday)
+	require.NoError(t, err)
+	return r
+}
+
+// Each row names the first of some lines whose condition holds, at and next to the figures of the sources.
+func TestTemplatesBranchAtTheirFigures(t *testing.T) {
+	t.Parallel()
+	first := func(template, stage string, lines ...string) func(string, ...any) string {
+		return func(form string, args ...any) string {
+			r := readAt(t, template, stage, fmt.Sprintf(form, args...))
+			for _, name := range lines {
+				if r.values.Hold(r.Definition.Line(name).When) {
+					return name
+				}
+			}
+			return ""
+		}
+	}
+
+	expenses := first("expenses", "", "deputy_approves", "chief_approves")
+	receipts := `"receipts":[{"day":"2026-11-02","item":"纸","amount":150000},{"day":"2026-11-03","item":"笔","amount":%d}]`
+	relief := first("relief", "inquiry", "small", "large")
+	remainder := first("relief", "inquiry", "pay")
+	means, income := first("subsistence", "means", "excess"), `"heads":1,"standard":80000,"verified":%d`
+	admit := first("membership", "admit", "few_attending", "few_in_favour")
+	counts := `"entitled":20,"attending":%d,"in_favour":%d`
+	party := first("resolution", "party_meeting", "few_members", "few_members_agree")
+
+	members := `"party_all":30,"party_present":%d,"party_ayes":%d`
+	forum := first("resolution", "decide", "few_residents", "few_delegates", "few_agree")
+	heads := `"forum":%q,"forum_all":60,"forum_present":%d,"forum_ayes":%d`
+	for i, row := range [][2]string{
+		{expenses(receipts, 50_000), "deputy_approves"},
+		{expenses(receipts, 50_001), "chief_approves"},
+		{relief(`"amount":200000`), "small"},
+		{relief(`"amount":200001`), "large"},
+		{remainder(`"amount":150000,"advanced":149999`), "pay"},
+		{remainder(`"amount":150000,"advanced":150000`), ""},
+		{means(income, 79_999), ""},
+		{means(income, 80_000), "excess"},
+		{admit(counts, 10, 10), "few_attending"},
+		{admit(counts, 11, 10), "few_in_favour"},
+		{admit(counts, 11, 11), ""},
+		{party(members, 19, 19), "few_members"},
+		{party(members, 20, 14), "few_members_agree"},
+		{party(members, 20, 15), ""},
+		{forum(heads, "居民会议", 30, 30), "few_residents"},
+		{forum(heads, "居民会议", 31, 16), ""},
+		{forum(heads, "居民代表会议", 39, 39), "few_delegates"},
+		{forum(heads, "居民代表会议", 40, 20), "few_agree"},
+		{forum(heads, "居民代表会议", 40, 21), ""},
+	} {
+		require.Equal(t, row[1], row[0], "row %d", i)
+	}
+}
+
+func TestTemplatesComputeTheirAmounts(t *testing.T) {
+	t.Parallel()
+	for _, row := range []struct {
+		years, days int // before today
+		amount      any
+	}{
+		{years: 80, days: -1, amount: nil},
+		{years: 80, days: 0, amount: int64(10_000)},
+		{years: 85, days: -1, amount: int64(10_000)},
+		{years: 85, days: 0, amount: int64(20_000)},
+		{years: 100, days: -1, amount: int64(20_000)},
+		{years: 100, days: 0, amount: int64(600_000)},
+	} {
+		card := identity.NewCard(sampleRegion, calendar.DateOf(friday).AddMonths(-12*row.years).AddDays(-row.days), 1)
+		require.Equal(t, row.amount, readAt(t, "allowance", "", fmt.Sprintf(`"card":%q`, card)).derived["amount"], row)
+	}
+
+	r := readAt(t, "subsistence", "means", `"heads":3,"standard":80000,"verified":100000`)
+	require.Equal(t, int64(140_000), r.derived["grant"])
+}
+
+func TestACopyKeepsWhatTheLawFixesInItsTemplate(t *testing.T) {
+	t.Parallel()
+	for name, change := range map[string]func(*Definition){
+		"lift":       func(d *Definition) { d.Line("vote").Open.Set["rule"] = "lift.two_thirds_heads" },
+		"assembly":   func(d *Definition) { d.Line("posted").Show.For.N = 7 },
+		"membership": func(d *Definition) { d.Line("few_in_favour").When[0].Share.Of = "attending" },
+		"resolution": func(d *Definition) { d.Line("decision_shown").Show.For.N = 7 },
+	} {
+		d := Template(name)
+		change(d)
+		require.NotEmpty(t, CheckLaw(d), name)
+	}
+}
+
+func TestBindingLeavesNoPlaceholder(t *testing.T) {
+	t.Parallel()
+	for _, name := range Templates() {
+		d := Template(name)
+		d.BindUnits([]NamedUnit{{"A", "区民政局"}, {"B", "区住房和城乡建设局"}, {"C", "区市场监督管理局"}, {"D", "区城市管理局"}})
+		for _, role := range d.OwnPosts() {
+			d.ReplacePost(role, procedure.StreetOffice)
+		}
+		require.False(t, d.NeedsBinding(), name)
+	}
+}
+
+func TestEverydayTemplatesHaveNoFindings(t *testing.T) {
+	t.Parallel()
+	for _, d := range []*Definition{
+		Template("simple"),
+		Template("leave"),
+		Template("expenses"),
+		Template("claim"),
+		StreetTemplate("report"),
+	} {
+		t.Run(d.Template, func(t *testing.T) {
+			t.Parallel()
+			proof := Check(d)
+			require.Empty(t, proof.Flaws)
+			require.Empty(t, proof.Doubts)
+			require.Empty(t, d.Expand().CheckVacancies(func(r procedure.Role) bool {
+				return r.Level() != procedure.Department
+			}))
+		})
+	}
+}
+
+// The server refuses only the answer Unfounded while an objection is upheld.
+func TestTemplatesCallObjectionsUnfoundedByOneCode(t *testing.T) {
+	t.Parallel()
+	found := 0
+	for _, name := range Templates() {
+		d := Template(name).Expand()
+		for _, l := range d.Lines() {
+			if l.objectionStage() == "" {
+				continue
+			}
+			for _, a := range d.Stage(l.objectionStage()).Answers {
+				if strings.Contains(a.Label+a.Said, "不成立") {
+					found++
+					require.Equal(t, Unfounded, a.Answer, name)
+				}
+			}
+		}
+	}
+	require.NotZero(t, found)
+}
+
+func TestTheWorkflowOfATransferDoesNotGetTheMembersName(t *testing.T) {
+	t.Parallel()
+	facts := Template("transfer").Expand().Facts(Values{{Name: "member", Is: "丁一"}}, procedure.Holder{})
+	require.Contains(t, facts.Title, "丁一")
+	require.Empty(t, facts.Values.Get("member").Is)
+}
+
+func TestTemplatesPayToABankAndShowTheirPapers(t *testing.T) {
+	t.Parallel()
+	for _, name := range Templates() {
+		require.True(t, Template(name).namesBanks(), name)
+		require.True(t, Template(name).showsPapersToDeciders(), name)
+	}
+
+	isAboutBank := func(f procedure.Finding) bool { return f.Field == "bank" }
+	for form, isRefused := range map[string]bool{``: false, `"account":"62220001"`: true} {
+		require.Equal(t, isRefused, slices.ContainsFunc(readAt(t, "relief", "", form).findings, isAboutBank), form)
+	}
+
+	warnings := templateOfFormat10("allowance").Expand().Warnings(func(procedure.Seat) (int, int) { return 0, 0 })
+	require.Subset(t, slicex.Map(warnings, func(w Flaw) string { return w.Line + " " + w.Code }),
+		[]string{"unfit papers.hidden", "first_pay pays.bank"})
+}

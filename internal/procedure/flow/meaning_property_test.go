@@ -1,0 +1,274 @@
+package flow
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
+	"gongzhi/test/need"
+)
+
+// drafter writes a random definition in which every end fits its answers, and plants faults in it.
+type drafter struct {
+	*rand.Rand
+	d         *Definition
+	approvals []string // the stages that consent or refuse
+}
+
+// newDrafter returns a drafter with a definition: up to three blocks of approvals, perhaps a display, and a payment.
+func newDrafter(seed uint64) *drafter {
+	w := &drafter{Rand: rand.New(rand.NewPCG(seed, 0)), d: newApplication()}
+	w.d.Order = nil
+	for range 1 + w.IntN(3) {
+		w.d.Order = append(w.d.Order, w.writeBlock()...)
+	}
+
+	if w.IntN(2) == 0 {
+		shown := newDisplay("shown")
+		if w.IntN(2) == 0 {
+			shown.When = []Test{{Of: "minor", Is: []string{Yes}, Not: true}}
+		}
+		w.d.Order = append(w.d.Order, shown)
+	}
+
+	w.d.Order = slices.Concat(w.d.Order, []Line{newPayment("pay"), newWork("archive")}, newApplication().Order[1:])
+	if w.IntN(2) == 0 {
+		w.d.Line("rejected").End.Letter = &ClosingLetter{}
+	}
+	return w
+}
+
+// writeBlock returns lines of which every case passes at least one approval.
+func (w *drafter) writeBlock() []Line {
+	switch w.IntN(4) {
+	case 0:
+		below := w.writeApproval()
+		above := w.writeApproval()
+		limit := 100 + w.Int64N(500_000)
+		below.When, above.When = []Test{
+			{Of: "amount", AtLeast: &limit, Not: true},
+		}, []Test{{Of: "amount", AtLeast: &limit}}
+		return []Line{below, above}
+	case 1:
+		return []Line{{
+			Name: fmt.Sprint("both", len(w.approvals)),
+			Side: []Lane{{[]Line{w.writeApproval()}}, {[]Line{w.writeApproval()}}},
+		}}
+	case 2:
+		return []Line{newWork(fmt.Sprint("check", len(w.approvals))), w.writeApproval()}
+	}
+	return []Line{w.writeApproval()}
+}
+
+// writeApproval returns a stage whose labels say nothing of their meanings.
+func (w *drafter) writeApproval() Line {
+	l := newApproval(fmt.Sprint("approval", len(w.approvals)))
+	w.approvals = append(w.approvals, l.Name)
+	l.Ask.Answers[0].Label, l.Ask.Answers[1].Label = "甲", "乙"
+	switch w.IntN(4) {
+	case 0:
+		l.Ask.Supplement = &Supplement{}
+	case 1:
+		l.Ask.Sign, l.Ask.Who = procedure.All, Who{Role: procedure.DepartmentClerk, At: "district"}
+	}
+	return l
+}
+
+func (w *drafter) pickApproval() *Stage { return w.d.Stage(w.approvals[w.IntN(len(w.approvals))]) }
+
+func TestProperty_EveryPlantedFaultOfMeaningIsRefused(t *testing.T) {
+	t.Parallel()
+	need.Time(t)
+	faults := []struct {
+		name, code string
+		plant      func(w *drafter)
+	}{
+		{
+			name:  "a refusal goes on",
+			code:  "refusal.ignored",
+			plant: func(w *drafter) { w.pickApproval().Answers[1].Then = "" },
+		},
+		{
+			name: "a refusal goes on where time can be granted",
+			code: "refusal.ignored",
+			plant: func(w *drafter) {
+				w.d.insert("pay", newApproval("last"))
+				w.d.Stage("last").Answers[1].Then = ""
+				grantTime(w.d, "last")
+			},
+		},
+		{
+			name: "a refusal jumps ahead",
+			code: "refusal.ignored",
+			plant: func(w *drafter) {
+				w.pickApproval().Answers[1].Then = []string{"pay", "archive", "done"}[w.IntN(3)]
+			},
+		},
+		{
+			name: "a refusal leads to work that goes on",
+			code: "refusal.ignored",
+			plant: func(w *drafter) {
+				tell := newWork("tell")
+				tell.Ask.Answers[0].Then, w.pickApproval().Answers[1].Then = "done", "tell"
+				w.d.Order = append(w.d.Order, tell)
+			},
+		},
+		{
+			name: "a return jumps ahead",
+			code: "return.ignored",
+			plant: func(w *drafter) {
+				s := w.pickApproval()
+				s.Answers[1].Means, s.Answers[1].Then = MeansReturn, "archive"
+			},
+		},
+		{
+			name: "consent leads to the refusal",
+			code: "consent.rejected",
+			plant: func(w *drafter) {
+				w.d.insert("pay", newApproval("last"))
+				w.d.Stage("last").Answers[0].Then = "rejected"
+			},
+		},
+		{
+			name: "one amount passes all approvals",
+			code: "consent.missing",
+			plant: func(w *drafter) {
+				gap := 100 + w.Int64N(500_000)
+				for _, name := range w.approvals {
+					l := w.d.Line(name)
+					l.When = append(l.When, Test{
+						Of:       "amount",
+						MoreThan: &gap,
+						Or:       []Test{{Of: "amount", AtLeast: &gap, Not: true}},
+					})
+				}
+			},
+		},
+		{
+			name: "a jump passes all approvals",
+			code: "consent.missing",
+			plant: func(w *drafter) {
+				w.d.insert(w.d.Order[0].Name, Line{
+					Name: "jump",
+					When: []Test{{Of: "minor", Is: []string{Yes}}},
+					Go:   "pay",
+				})
+			},
+		},
+		{
+			name: "nobody consents",
+			code: "consent.missing",
+			plant: func(w *drafter) {
+				for _, name := range w.approvals {
+					w.d.Stage(name).Answers[0].Means = MeansDone
+				}
+			},
+		},
+		{
+			name:  "the resident consents",
+			code:  "consent.own",
+			plant: func(w *drafter) { w.pickApproval().Answers[0].Resident = "同意" },
+		},
+		{
+			name:  "a correction follows the payment",
+			code:  "pays.twice",
+			plant: func(w *drafter) { w.d.Stage("archive").Supplement = &Supplement{} },
+		},
+		{
+			name: "a refusal leads back, and is then passed over",
+			code: "refusal.ignored",
+			plant: func(w *drafter) {
+				last := newApproval("last")
+				last.When, last.Ask.Answers[1].Then =
+					[]Test{{Of: "last", Is: []string{string(procedure.Object)}, Not: true}}, "again"
+				w.d.insert("pay", newWork("again"))
+				w.d.insert("pay", last)
+			},
+		},
+		{
+			name: "a refused change keeps its update",
+			code: "change.refused",
+			plant: func(w *drafter) {
+				approval := approveChange(addChange(w.d))
+				approval.Answers[1].Then = []string{"", "resumed"}[w.IntN(2)]
+				w.d.Stage("changed").Answers[0].Means = []Meaning{MeansDone, MeansConsent}[w.IntN(2)]
+			},
+		},
+		{
+			name: "an approval gives the reason of a refusal",
+			code: "text.refusal",
+			plant: func(w *drafter) {
+				w.d.Line("done").End.Letter = &ClosingLetter{
+					Text: variableFor([]string{CaseReason, CaseRefuser}[w.IntN(2)]),
+				}
+			},
+		},
+		{
+			name:  "a return leads before the payment",
+			code:  "pays.twice",
+			plant: func(w *drafter) { w.d.Stage("archive").Back = []string{"pay"} },
+		},
+	}
+
+	for seed := range uint64(40) {
+		require.Empty(t, Check(newDrafter(seed).d).Flaws, "seed %d", seed)
+		for _, fault := range faults {
+			w := newDrafter(seed)
+			fault.plant(w)
+			found := slicex.Map(Check(w.d).Flaws, func(f Flaw) string { return f.Code })
+			require.Contains(t, found, fault.code, "seed %d: %s", seed, fault.name)
+		}
+	}
+}
+
+// newApplication returns a resident's application with the single approval «review».
+func newApplication() *Definition {
+	d := Template("simple")
+	d.Template = ""
+	d.Public = true
+	d.Concerned = "community"
+	d.Form = append(
+		d.Form,
+		Field{Name: "community", Title: "社区", Type: procedure.FieldUnit, Level: procedure.Community},
+		Field{Name: "amount", Title: "金额", Type: procedure.FieldMoney},
+		Field{Name: "minor", Title: "未成年人", Type: procedure.FieldYes},
+	)
+	return d
+}
+
+func newApproval(name string) Line {
+	l := Template("simple").Order[0]
+	l.Name, l.Ask.Title = name, name
+	return l
+}
+
+func newWork(name string) Line {
+	l := newApproval(name)
+	l.Ask.Answers = []Answer{{Answer: "done", Label: "已办好", Means: MeansDone}}
+	return l
+}
+
+func newPayment(name string) Line {
+	l := newWork(name)
+	l.Ask.Answers[0].Pays = true
+	return l
+}
+
+func newDisplay(name string) Line {
+	return Line{
+		Name: name,
+		Show: &Notice{
+			Title:   "公示",
+			Text:    "{matter}",
+			For:     &Period{N: 7, Unit: calendar.Day},
+			Basis:   own,
+			Hearing: &Hearing{Who: Who{Role: procedure.StreetOffice, At: "streets"}, Refuses: "rejected"},
+		},
+	}
+}

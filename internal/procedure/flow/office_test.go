@@ -1,0 +1,48 @@
+package flow
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
+)
+
+const civilOffice procedure.Role = "office.street.民政科"
+
+func TestAnOfficeIsAskedAsAWholeInAKnownUnit(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		flaw string
+		who  Who
+	}{
+		{"seat.office", Who{Role: civilOffice, At: "district"}},
+		{"seat.office", Who{Role: civilOffice, At: "streets", Everyone: true}},
+		{"seat.office", Who{Role: civilOffice, At: "streets", Leader: procedure.Superior}},
+		{"seat.office", Who{Role: "office.street.民政办公室", At: "streets"}},
+		{"seat.nobody", Who{Role: civilOffice, At: "communities"}},
+		{"seat.role", Who{Role: "office.street.", At: "streets"}},
+	} {
+		d := Template("simple")
+		d.Stage("review").Who = c.who
+		require.Contains(t, codes(Check(d).Flaws), c.flaw+" review", c.who)
+	}
+
+	d := Template("simple")
+	d.Stage("review").Above = &Who{Role: civilOffice, At: "streets"}
+	require.Contains(t, codes(Check(d).Flaws), "seat.named review")
+}
+
+func TestABenefitGoesToAnOfficeWithOneWarning(t *testing.T) {
+	t.Parallel()
+	for _, name := range []string{"allowance", "subsistence"} {
+		d := Template(name)
+		d.ReplacePost(procedure.StreetOffice, civilOffice)
+		require.Empty(t, Check(d).Flaws)
+		warnings := d.Warnings(func(procedure.Seat) (all, vacant int) { return 3, 1 })
+		warnings = slicex.Filter(warnings, func(f Flaw) bool { return f.Code == "seat.office" })
+		require.Len(t, warnings, 1)
+		require.Contains(t, warnings[0].Message, "3 个街道中有 1 个无民政科人员，其办件由街道负责人办理")
+	}
+}

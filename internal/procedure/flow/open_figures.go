@@ -1,0 +1,145 @@
+package flow
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"gongzhi/internal/procedure"
+)
+
+// A step can start a vote or an election as a child case. Its results, such as the number of votes cast, are called
+// figures. Later texts and conditions refer to one as <name of the step>.<figure>.
+
+// The procedures that report figures.
+const (
+	voteKind     procedure.Kind = "consent"
+	electionKind procedure.Kind = "election"
+)
+
+// The names of figures.
+const (
+	figureAll     = ".all"
+	figureCast    = ".cast"
+	figureAgreed  = ".agreed"
+	figureSeated  = ".seated"
+	figureResult  = ".result"
+	figureWinners = ".winners"
+)
+
+// figureFields describes the figures of a line's vote or election as fields, so that the checker treats
+// them like a form.
+func (l Line) figureFields() []Field {
+	if l.Open == nil {
+		return nil
+	}
+
+	one := func(name, title string, t procedure.FieldType, within string) Field {
+		return Field{
+			Name:   l.Name + name,
+			Title:  l.Open.Name() + "的" + title,
+			Type:   t,
+			Within: textIf(within != "", l.Name+within),
+		}
+	}
+
+	common := []Field{
+		one(figureResult, "计票结果", procedure.FieldLong, ""),
+		one(figureAll, "应参加人数", procedure.FieldNumber, ""),
+		one(figureCast, "参加人数", procedure.FieldNumber, figureAll),
+	}
+
+	switch l.Open.Kind {
+	case voteKind:
+		return append(common, one(figureAgreed, "同意人数", procedure.FieldNumber, figureCast))
+	case electionKind:
+		return append(common, one(figureSeated, "当选人数", procedure.FieldNumber, ""),
+			one(figureWinners, "当选人", procedure.FieldLong, ""))
+	}
+
+	return nil
+}
+
+// findFigure returns the field that describes a figure of a vote or election, such as vote.cast, or nil
+// for any other name.
+func (d *Definition) findFigure(name string) *Field {
+	line, _, dotted := strings.Cut(name, ".")
+	if !dotted || d.Line(line) == nil {
+		return nil
+	}
+	return findFirst(d.Line(line).figureFields(), func(f Field) bool { return f.Name == name })
+}
+
+// isShareOfFigure reports whether a test of a share compares a vote's figure with a figure that contains it, such as
+// the ballots cast with all voters.
+func (d *Definition) isShareOfFigure(t Test) bool {
+	for f := d.findFigure(t.Of); f != nil; f = d.findFigure(f.Within) {
+		if f.Within != "" && f.Within == t.Share.Of {
+			return true
+		}
+	}
+	return false
+}
+
+// ReadsWinners reports whether a text names those who were elected at a line. Only then do their names
+// reach the workflow.
+func (d *Definition) ReadsWinners(line string) bool {
+	return slices.Contains(d.usedNames(), line+figureWinners)
+}
+
+// Figures returns the counts in r and the winners as values named <line>.<figure>. A missing result or winners text
+// becomes 〔title〕.
+func (l Line) Figures(r procedure.VoteResult, winners string) (values Values) {
+	number := func(n int64) string { return strconv.FormatInt(n, 10) }
+	known := map[string]string{
+		figureAll:     number(r.All),
+		figureCast:    number(r.Cast),
+		figureAgreed:  number(r.Agreed),
+		figureSeated:  number(r.Seated),
+		figureResult:  r.Text,
+		figureWinners: winners,
+	}
+
+	for _, f := range l.figureFields() {
+		v := Value{Name: f.Name, Is: known[strings.TrimPrefix(f.Name, l.Name)]}
+		if v.Is == "" { // in a rehearsal
+			v.Is = "〔" + f.Title + "〕"
+		}
+		values = append(values, v)
+	}
+
+	return values
+}
+
+// Vote returns the vote counts that this rehearsal step assumes for its linked case; missing counts are 0.
+func (s Step) Vote() *procedure.VoteResult {
+	number := func(name string) int64 { return max(0, s.Learnt.Get(s.Line+name).number()) }
+	return &procedure.VoteResult{
+		All:    number(figureAll),
+		Cast:   number(figureCast),
+		Agreed: number(figureAgreed),
+		Seated: number(figureSeated),
+	}
+}
+
+// sampleFigures returns one sample of the figures of l's vote or election for each outcome of the tests on them, or one
+// empty sample if l has no figures. The rule of the vote is unknown here, so any figures may come with either answer.
+func (e *explorer) sampleFigures(l Line) []Values {
+	fields := l.figureFields()
+	if len(fields) == 0 {
+		return []Values{nil}
+	}
+
+	key := "figures of " + l.Name
+	if e.formCache[key] == nil {
+		own := newExplorer(&checker{d: &Definition{Form: fields}})
+		own.conditions = slices.DeleteFunc(slices.Clone(e.conditions), func(t Test) bool {
+			return own.d.Field(t.Of) == nil
+		})
+		own.tested, own.groups = namesIn(own.conditions...), own.d.groupFields(own.conditions)
+		e.formCache[key] = own.sampleForms(nil, "")
+		e.states += own.states
+	}
+
+	return e.formCache[key]
+}

@@ -1,0 +1,28 @@
+package flow
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/procedure"
+)
+
+func TestAComplaintExcludesItsCommunity(t *testing.T) {
+	t.Parallel()
+	p, err := Publish(Template("report").Text(), "XW", "xw-report", 1)
+	require.NoError(t, err)
+	gridWorker := procedure.Person{User: "grid", Units: []string{"0101"}}
+
+	recused := func(topic, stage string) bool {
+		parties, err := p.Intake(district{}).Parties(t.Context(), []byte(`{"topic":"`+topic+`","community":"0101"}`))
+		require.NoError(t, err)
+		s, _ := p.Procedure.Stage(stage)
+		return procedure.NewRecusal(procedure.ResidentOf("XW"), false, s.Excludes, parties).
+			Reason(gridWorker, "XW-01") != ""
+	}
+	for _, stage := range []string{"dispatch", "sign", "handle", "callback"} {
+		require.True(t, recused("投诉单位或工作人员", stage), stage)
+		require.False(t, recused("垃圾、卫生", stage), stage)
+	}
+}

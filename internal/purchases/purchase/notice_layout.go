@@ -1,0 +1,172 @@
+package purchase
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/blocks"
+	"gongzhi/internal/purchases"
+	"gongzhi/rules"
+)
+
+// Layout builds the body of a public notice in the numbered sections that the national format for procurement notices
+// prescribes (政府采购公告和公示信息格式规范（2020年版）). Unknown values are left out.
+type Layout struct {
+	Body     blocks.Body
+	sections int
+}
+
+// emptySection fills a section without content, as the official platform does.
+const emptySection = "/"
+
+// Text adds paragraphs outside the sections.
+func (l *Layout) Text(texts ...string) { l.Body = append(l.Body, blocks.Text(texts...)...) }
+
+// Section adds a numbered heading with parts below it.
+func (l *Layout) Section(title string, parts ...blocks.Body) {
+	l.sections++
+	l.Body = blocks.Join(l.Body, blocks.NumberedHeading(l.sections, title), blocks.Join(parts...).Or(emptySection))
+}
+
+// Item adds a numbered heading with its value on the same line.
+func (l *Layout) Item(title, value string) {
+	l.sections++
+	l.Body = blocks.Join(l.Body, blocks.NumberedHeading(l.sections, title+"："+cmp.Or(oneLine(value), emptySection)))
+}
+
+// Field returns a row of a table, or nothing without a value.
+func Field(name, value string) blocks.Body {
+	value = strings.TrimSpace(value)
+	if value == "" {
+		return nil
+	}
+	return blocks.Pair(name, value)
+}
+
+// DisplayRow states the period of a notice's display, or nothing if its end is not known yet.
+func DisplayRow(notice procedure.Posted) blocks.Body {
+	last, err := calendar.ParseDate(notice.Until)
+	if err != nil {
+		return nil
+	}
+	return blocks.Pair("公示期", calendar.DateOf(notice.From).Long()+"至 "+last.Long())
+}
+
+// Lines returns the rows of a contact in a notice.
+func (c Contact) Lines() blocks.Body {
+	return blocks.Join(
+		Field("联系人", oneLine(c.Name)),
+		Field("联系电话", oneLine(c.Phone)),
+		Field("联系地址", oneLine(c.Address)),
+	)
+}
+
+func joinNonEmpty(separator string, texts ...string) string {
+	return strings.Join(slices.DeleteFunc(slices.Clone(texts), func(t string) bool {
+		return strings.TrimSpace(t) == ""
+	}), separator)
+}
+
+func oneLine(text string) string { return strings.Join(strings.Fields(text), " ") }
+
+// inYuan formats fen as yuan with the unit. It returns "" for 0.
+func inYuan(fen int64) string {
+	if fen == 0 {
+		return ""
+	}
+	return rules.Yuan(fen) + " 元"
+}
+
+// PagePath starts the path of a case's public page. Recorded notices name the page by its path; the origin is
+// added on display.
+const PagePath = "/gys/cg/"
+
+// notice is a notice of a purchase that is being written.
+type notice struct {
+	Layout
+	posted procedure.Posted
+	form   Form
+	state  State
+	facts  NoticeFacts
+}
+
+// newNotice returns an empty notice to write, with the form parsed from raw and the state folded from the
+// events before it.
+func newNotice(posted procedure.Posted, raw []byte, before []procedure.Event) (*notice, error) {
+	f, s, err := purchases.ParseAndFold[Form](raw, before, Fold)
+	return &notice{posted: posted, form: f, state: s}, err
+}
+
+// projectNumber returns the project number, followed by the case's own number if that is another.
+func (n *notice) projectNumber() string {
+	own := n.state.Pinned.Case
+	if number := n.form.ProjectNumber(own); number != own {
+		return number + "（本件编号 " + own + "）"
+	}
+	if n.state.isRoundReported() {
+		return "见采购代理机构发布的公告（本件编号 " + own + "）"
+	}
+	return own
+}
+
+func (n *notice) projectTitle() string { return oneLine(n.form.Title) }
+
+func (n *notice) servicePeriodText() string { return n.form.From.Long() + "至 " + n.form.Until.Long() }
+
+// placeRow returns the table row that names the communities where the service is given.
+func (n *notice) placeRow() blocks.Body { return Field("服务地点", n.form.Served) }
+
+func (n *notice) writeContacts() {
+	c, a := n.form.Contact, n.form.Agency
+	n.Section(
+		"凡对本次公告内容提出询问，请按以下方式联系",
+		blocks.Text("1. 采购人信息"),
+		Field("名称", n.posted.Signed),
+		Field("地址", oneLine(c.Address)),
+		Field("联系方式", oneLine(c.Phone)),
+		blocks.Text("2. 采购代理机构信息"),
+		a.lines().Or(emptySection),
+		blocks.Text("3. 项目联系方式"),
+		blocks.Join(Field("项目联系人", oneLine(c.Name)), Field("电话", oneLine(c.Phone))).Or(emptySection),
+	)
+}
+
+// lines returns the rows of a notice with the agency's name, address and phone.
+func (a Agency) lines() blocks.Body {
+	return blocks.Join(
+		Field("名称", oneLine(a.Name)),
+		Field("地址", oneLine(a.Address)),
+		Field("联系方式", oneLine(a.Phone)),
+	)
+}
+
+// awardWord returns the official word for winning: 中标 in a tender, otherwise 成交.
+func (f Form) awardWord() string {
+	if f.Channel == rules.Tender {
+		return "中标"
+	}
+	return "成交"
+}
+
+// offerWord returns the official word for an offer: 投标 in a tender, otherwise 响应.
+func (f Form) offerWord() string {
+	if f.Channel == rules.Tender {
+		return "投标"
+	}
+	return "响应"
+}
+
+// feeLine states the agency's fee and who pays it; empty if no fee is recorded.
+func (f Form) feeLine() string {
+	a := f.Agency
+	switch {
+	case a.Fee == 0:
+		return ""
+	case a.WinnerPays:
+		return inYuan(a.Fee) + "，由" + f.awardWord() + "供应商支付"
+	}
+	return inYuan(a.Fee) + "，由采购人支付"
+}

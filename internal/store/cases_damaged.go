@@ -1,0 +1,258 @@
+package store
+
+import (
+	"cmp"
+	"context"
+	"database/sql"
+	"errors"
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+	"gorm.io/gorm/clause"
+
+	"gongzhi/internal/cases/damage"
+	"gongzhi/internal/platform/each"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/record"
+	"gongzhi/internal/store/db"
+)
+
+// This file decodes the bodies of projections, so that a damaged row names its case and hides no other row of a list.
+// It also checks whether a case can be read, and keeps the suspects: see package damage.
+
+// DecodeTask decodes the body of a case's task for another store. Its error is a *db.BadRowError.
+func DecodeTask(number, body string) (record.Task, error) {
+	return decodeOfCase[record.Task](number, body)
+}
+
+// decodeOfCase decodes the body of a row that belongs to a case. Its error is a *db.BadRowError.
+func decodeOfCase[V any](number, body string) (V, error) {
+	v, err := db.Decode[V](body)
+	if err != nil {
+		return v, &db.BadRowError{Name: "办件 " + number, Cause: damagedBy(number, err)}
+	}
+	return v, nil
+}
+
+func damagedBy(number string, cause error) error {
+	return damage.Of(number, fmt.Errorf("%w（%w）", damage.ErrDerived, cause))
+}
+
+// scanOfCase decodes a row whose columns are a case number and a body.
+func scanOfCase[V any](rows *sql.Rows) (v V, _ error) {
+	var number, body string
+	if err := rows.Scan(&number, &body); err != nil {
+		return v, err
+	}
+	return decodeOfCase[V](number, body)
+}
+
+// withBodies makes a query of the table cases select the columns that listOfCases needs.
+func withBodies(q *gorm.DB) *gorm.DB { return q.Select("number AS case_number, body") }
+
+// listOfCases decodes the rows of a query that selects case_number and body. It returns the readable ones, together
+// with an *each.Error if there are others. what names the rows in any other error.
+func listOfCases[V any](q *gorm.DB, what string) ([]V, error) {
+	var rows []struct{ CaseNumber, Body string }
+	if err := q.Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read %s: %w", what, err)
+	}
+
+	list := make([]V, 0, len(rows))
+	var unreadable each.Error
+	for _, row := range rows {
+		v, err := db.Decode[V](row.Body)
+		if err != nil {
+			unreadable.Add("办件 "+row.CaseNumber, damagedBy(row.CaseNumber, err))
+			continue
+		}
+		list = append(list, v)
+	}
+	return list, unreadable.OrNil()
+}
+
+// remains returns what the columns say of a case whose body is damaged.
+func (row caseRow) remains() record.Case {
+	c := record.Case{
+		Number:     row.Number,
+		Kind:       procedure.Kind(row.Kind),
+		Title:      row.Number + "（" + damage.Title + "）",
+		State:      procedure.CaseState(row.State),
+		District:   row.District,
+		Unit:       row.Unit,
+		Initiator:  row.Initiator,
+		StartedAt:  db.Moment(row.StartedAt),
+		ChangedAt:  db.Moment(row.ChangedAt),
+		Unreadable: true,
+	}
+	if !row.Open {
+		c.ClosedAt = new(c.ChangedAt)
+	}
+	return c
+}
+
+// decodeListedTasks decodes the tasks of a list. A damaged one has only what its columns say.
+func (r *Reader) decodeListedTasks(ctx context.Context, rows []taskRow) []record.Task {
+	list := make([]record.Task, 0, len(rows))
+	for _, row := range rows {
+		task, err := r.decodeTaskRow(row)
+		if err != nil {
+			damage.Note(ctx, err)
+			holder := procedure.Holder{Unit: row.HolderUnit, Role: procedure.Role(row.HolderRole), User: row.HolderUser}
+			task = record.Task{
+				ID:         row.ID,
+				Case:       row.CaseNumber,
+				CaseTitle:  row.CaseNumber,
+				Title:      damage.Title,
+				State:      record.TaskState(row.State),
+				Holder:     holder,
+				Day:        row.Day,
+				OpenedAt:   db.Moment(row.OpenedAt),
+				Unreadable: true,
+			}
+		}
+		list = append(list, task)
+	}
+	return list
+}
+
+// CheckCase reads a case's filing, events and derived rows, and returns a *damage.Error if one of them cannot be read.
+// Lasting damage comes first. It returns nil for a case that has no row.
+func (r *Reader) CheckCase(ctx context.Context, number string) error {
+	tx := r.db.Read(ctx)
+	row, found, err := db.Optional[caseRow](db.Fresh(tx).Where("number = ?", number), "the case")
+	if !found {
+		return err
+	}
+	if err := r.checkRecord(ctx, number); err != nil {
+		return err
+	}
+
+	_, err = decodeOfCase[caseDoc](number, row.Body)
+	return cmp.Or(
+		err,
+		checkBodies[record.Task](tx, tasksTable, number),
+		checkBodies[record.Stage](tx, stagesTable, number),
+		checkBodies[record.Wait](tx, waitsTable, number),
+		checkBodies[record.Deadline](tx, deadlinesTable, number),
+		checkBodies[record.Copy](tx, copiesTable, number),
+		checkBodies[record.Notice](tx, noticeRow{}.TableName(), number),
+		checkBodies[[]storedCell](tx, entriesTable, number),
+	)
+}
+
+// WholeEvents returns all events of a case, or a *damage.Error if one is missing.
+func (r *Reader) WholeEvents(ctx context.Context, number string) ([]procedure.Event, error) {
+	if past, is := procedure.PastOf(ctx, number); is {
+		return past.Events, nil
+	}
+
+	// The head is read first, since the log may grow meanwhile.
+	chain, _, err := db.Optional[chainRow](r.db.Read(ctx).Where("case_number = ?", number), "the chain")
+	if err != nil {
+		return nil, err
+	}
+	events, err := r.Events(ctx, number, 0, 0)
+	if err != nil {
+		return nil, err
+	}
+
+	if n := int64(len(events)); n == 0 || n < chain.Head || events[n-1].Seq != n {
+		return nil, damage.Of(number, errors.New("办理记录不全"))
+	}
+	return events, nil
+}
+
+// checkRecord is CheckCase for the filing and the events.
+func (r *Reader) checkRecord(ctx context.Context, number string) error {
+	if _, err := r.WholeEvents(ctx, number); err != nil {
+		return err
+	}
+	if _, err := foldFromScratch(r.db.Read(ctx), number); err != nil {
+		return err
+	}
+
+	filing, err := readStoredFiling(r.db.Read(ctx), number)
+	if err != nil && !errors.Is(err, damage.ErrDerived) {
+		return err
+	}
+	_, _, err = r.decodeFiling(filing)
+	return err
+}
+
+func checkBodies[V any](tx *gorm.DB, table, number string) error {
+	q := db.Fresh(tx).Table("?", clause.Table{Name: table}).Select("case_number, body").Where("case_number = ?", number)
+	_, err := listOfCases[V](q, table)
+	return err
+}
+
+// A suspect is a case that somebody could not read. It has a row in the table faults, without a run or attempts.
+const (
+	isSuspicion = "run = '' AND activity = 'read'"
+	givenUp     = "given up"
+	// IsGivenUp is a condition on the table cases: see GiveUpCase.
+	IsGivenUp = "EXISTS (SELECT 1 FROM faults WHERE faults.case_number = cases.number AND " + isSuspicion +
+		" AND faults.type = '" + givenUp + "')"
+)
+
+// Suspect notes that some cases could not be read. Lists show them as unreadable until ClearSuspicion.
+func (s *Store) Suspect(ctx context.Context, numbers []string) error {
+	if len(numbers) == 0 {
+		return nil
+	}
+	result := s.db.Write(ctx).Exec(`INSERT INTO faults (case_number, run, activity, type, attempt, error, first, last)
+		SELECT number, '', 'read', '', 0, '', 0, 0 FROM cases WHERE number IN ? ON CONFLICT DO NOTHING`, numbers)
+	return db.ErrorOf(result, "note the unreadable cases")
+}
+
+// ClearSuspicion notes that some cases can be read. They are then no longer given up either.
+func (s *Store) ClearSuspicion(ctx context.Context, numbers ...string) error {
+	result := s.db.Write(ctx).Exec("DELETE FROM faults WHERE case_number IN ? AND "+isSuspicion, numbers)
+	return db.ErrorOf(result, "note the readable cases")
+}
+
+// GiveUpCase notes that an operator has accepted the lasting damage of an ended case: he has abandoned the case, or
+// closed its incident. Until ClearSuspicion, the checks of other cases and the debts leave it out, and so does
+// Suspects. Lists still show it as unreadable.
+func (s *Store) GiveUpCase(ctx context.Context, number string) error {
+	if err := s.Suspect(ctx, []string{number}); err != nil {
+		return err
+	}
+	result := s.db.Write(ctx).Exec("UPDATE faults SET type = ? WHERE case_number = ? AND "+isSuspicion, givenUp, number)
+	return db.ErrorOf(result, "give up an unreadable case")
+}
+
+// Suspects returns the sorted numbers of the suspects, and of the open cases without a filing. A failover can lose a
+// filing whose workflow stores its events later.
+func (r *Reader) Suspects(ctx context.Context) ([]string, error) {
+	return db.Gather(r.db.Read(ctx), "the suspects", db.ScanText,
+		`SELECT case_number FROM faults WHERE type <> ? AND `+isSuspicion+`
+		UNION SELECT number FROM cases
+			WHERE open = ? AND NOT EXISTS (SELECT 1 FROM filings WHERE filings.case_number = cases.number)
+		ORDER BY 1`, givenUp, true)
+}
+
+// CasesAfter returns the first numbers of cases that sort after a number.
+func (r *Reader) CasesAfter(ctx context.Context, after string, limit int) ([]string, error) {
+	q := r.db.Read(ctx).Table(casesTable).Where("number > ?", after).Order("number").Limit(limit)
+	return db.Column[string](q, "number", "the numbers of cases")
+}
+
+// markSuspects sets Unreadable and IsGivenUp of those of some cases that are suspects.
+func (r *Reader) markSuspects(ctx context.Context, list []record.Case) error {
+	if len(list) == 0 {
+		return nil
+	}
+
+	var suspects []struct{ CaseNumber, Type string }
+	numbers := db.Map(list, func(c record.Case) string { return c.Number })
+	result := r.db.Read(ctx).Table("faults").Select("case_number, type").
+		Where("case_number IN ? AND "+isSuspicion, numbers).Scan(&suspects)
+
+	for _, suspect := range suspects {
+		c := &list[slices.Index(numbers, suspect.CaseNumber)]
+		c.Unreadable, c.IsGivenUp = true, suspect.Type == givenUp
+	}
+	return db.ErrorOf(result, "read the suspects")
+}

@@ -1,0 +1,164 @@
+package store
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongzhi/internal/cases/damage"
+	"gongzhi/internal/payments"
+	"gongzhi/internal/payments/money"
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/record"
+	"gongzhi/internal/slicex"
+	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/jsonlike"
+	"gongzhi/internal/store/visibility"
+)
+
+// This file finds the cases that pay, and follows which of their payments a bank has returned.
+
+const (
+	isPayingTask   = "(body LIKE " + jsonlike.OptionPays + " OR body LIKE " + jsonlike.OptionPaid + ")"
+	isReturnedTask = "body LIKE " + jsonlike.TaskReturned
+	isUnpaidCase   = "number IN (SELECT case_number FROM tasks WHERE " + isReturnedTask + ")"
+
+	// returnedState replaces the state of a register's row in filters and indicators: see returnedCasesBefore.
+	returnedState = "已退票"
+)
+
+// PayingCases returns the cases of a scope that may have a payment which f chooses. Damaged cases are named as bad
+// items.
+func (r *Reader) PayingCases(ctx context.Context, s record.Scope, f payments.Filter) ([]record.Case, error) {
+	c := db.Where("number = ?", f.Case)
+	if f.Case == "" {
+		set := r.payingCaseSet(f)
+		c = db.Where("number IN ("+set.SQL()+")", set.Args()...)
+	}
+	if len(f.Kinds) > 0 {
+		c = c.And(db.Where("kind IN ?", f.Kinds))
+	}
+
+	c = c.And(visibility.To(s, casesTable, "number"))
+	q := r.db.Read(ctx).Table(casesTable).Where(c.SQL(), c.Args()...).Order("number")
+	return listOfCases[record.Case](q.Select("number AS case_number, body"), "the paying cases")
+}
+
+// payingCaseSet returns a query for the cases with a paying task of f's units, whose payment may lie in f's period.
+func (r *Reader) payingCaseSet(f payments.Filter) db.Condition {
+	ofUnits := db.Where(isPayingTask)
+	if len(f.Units) > 0 {
+		ofUnits = ofUnits.And(db.Where("holder_unit IN ?", f.Units))
+	}
+	tasks := func(index string, c db.Condition) db.Condition {
+		c = c.And(ofUnits)
+		return db.Where("SELECT case_number FROM tasks"+r.indexedBy(index)+" WHERE "+c.SQL(), c.Args()...)
+	}
+
+	// A payment is entered on its day or later. An open task counts as closed at db.Never.
+	entered := db.Where("1 = 1")
+	if !f.From.IsZero() {
+		entered = db.Where("closed_at >= ?", db.Micros(f.From.AddDays(-1).End()))
+	}
+	if !f.To.IsZero() {
+		// A built-in procedure's answer lacks OptionPays, and its form may name an earlier day.
+		const mayBeEarlier = "body LIKE " + jsonlike.TaskBackdated + " OR body NOT LIKE " + jsonlike.OptionPays
+		entered = entered.And(db.Where("(closed_at < ? OR open OR "+mayBeEarlier+")", db.Micros(f.To.End())))
+	}
+
+	// A correction can give it another day, or repeat it.
+	corrected := alteredCases(record.AlterationFilter{How: record.AlteredByCorrection, From: f.From})
+	return db.UnionAll(
+		tasks("tasks_paying", entered),
+		tasks("tasks_case", db.Where("case_number IN ("+corrected.SQL()+")", corrected.Args()...)),
+		tasks("tasks_returned", db.Where(isReturnedTask)),
+	)
+}
+
+// UnpaidCases returns the cases with a payment that the bank has returned, and that has not been made again. Damaged
+// cases are named as bad items.
+func (r *Reader) UnpaidCases(ctx context.Context) ([]record.Case, error) {
+	q := r.db.Read(ctx).Table(casesTable).Where(isUnpaidCase)
+	return listOfCases[record.Case](q.Select("number AS case_number, body"), "the unpaid cases")
+}
+
+// returnedCasesBefore returns the ended cases of a district with a payment that was returned before a moment, and has
+// not been made again. It leaves out those that pay periodically: their state, such as 在保, says what the person is
+// entitled to, and a return does not change that.
+func (r *Reader) returnedCasesBefore(tx *gorm.DB, district string, moment int64) (numbers []string, _ error) {
+	q := db.Fresh(tx).Table(tasksTable).Where(isReturnedTask).Select("case_number, body")
+	tasks, err := listOfCases[record.Task](q, "the returned payments")
+	if err := damage.Skip(tx.Statement.Context, err); err != nil || len(tasks) == 0 {
+		return nil, err
+	}
+	isReturned := slicex.Index(
+		slicex.Filter(tasks, func(t record.Task) bool { return db.MicrosOr(t.ReturnedAt, db.Never) < moment }),
+		func(t record.Task) (string, bool) { return t.Case, true },
+	)
+
+	q = db.Fresh(tx).Table(casesTable).Where(isUnpaidCase)
+	cases, err := listOfCases[caseDoc](withBodies(q), "the unpaid cases")
+	if err := damage.Skip(tx.Statement.Context, err); err != nil {
+		return nil, err
+	}
+
+	for _, c := range cases {
+		if c.District != district || c.State.Open() || !isReturned[c.Number] {
+			continue
+		}
+		p, err := r.procedureOf(db.Fresh(tx), c)
+		if err != nil {
+			return nil, err
+		}
+		if p == nil || !money.PaysPeriodically(*p) {
+			numbers = append(numbers, c.Number)
+		}
+	}
+	return numbers, nil
+}
+
+// markUnpaidRows notes in a register's row that a payment of one of its cases has been returned.
+func markUnpaidRows(tx *gorm.DB, rows []record.RegisterRow) error {
+	var unpaid []string
+	if err := tx.Table(tasksTable).Where(isReturnedTask).Pluck("case_number", &unpaid).Error; err != nil {
+		return fmt.Errorf("read the unpaid cases: %w", err)
+	}
+
+	isUnpaid := func(e record.RegisterEntry) bool { return slices.Contains(unpaid, e.Case) }
+	for i, row := range rows {
+		rows[i].IsUnpaid = slices.ContainsFunc(row.Entries, isUnpaid)
+	}
+	return nil
+}
+
+// foldTransfer notes in a task and in its case whether its payment is owed again.
+func (f *fold) foldTransfer(e procedure.Event, transfer procedure.Transfer) error {
+	t, err := f.tasks.edit(transfer.Task) // editTask would move it behind later tasks
+	if err != nil {
+		return err
+	}
+	if t == nil {
+		return errUnknownReference(e, "待办", transfer.Task)
+	}
+
+	returnedAt := t.ReturnedAt
+	f.clearReturn(t)
+	switch {
+	case transfer.LeavesUnpaid():
+		t.ReturnedAt = new(db.Clean(e.At))
+		f.c.Unpaid = append(f.c.Unpaid, t.ID)
+	case transfer.Waiver == procedure.NotOwed:
+		t.ReturnedAt = returnedAt
+		f.c.Waived = append(f.c.Waived, t.ID)
+	}
+	return nil
+}
+
+func (f *fold) clearReturn(t *taskDoc) {
+	isOwn := func(id string) bool { return id == t.ID }
+	t.ReturnedAt = nil
+	f.c.Unpaid = slices.DeleteFunc(slices.Clone(f.c.Unpaid), isOwn)
+	f.c.Waived = slices.DeleteFunc(slices.Clone(f.c.Waived), isOwn)
+}

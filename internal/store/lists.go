@@ -1,0 +1,283 @@
+package store
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"gorm.io/gorm"
+
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/record"
+	"gongzhi/internal/store/db"
+)
+
+// This file stores the versions of each district's list of community work (清单), which says what work may be asked of
+// its communities (neighbourhoods).
+
+// listRow is one version of a district's list. An imported version stores all its items. A version that a case has
+// published stores only the changes to the previous version, and is derived from that case's events.
+type listRow struct {
+	District   string `gorm:"primaryKey"`
+	Year       int    `gorm:"primaryKey;autoIncrement:false"`
+	N          int    `gorm:"primaryKey;autoIncrement:false"`
+	Version    string
+	Base       string
+	Why        string
+	CaseNumber string
+	BroughtBy  string
+	Published  int64
+	Changes    string
+}
+
+func (listRow) TableName() string { return listsTable }
+
+type listItemRow struct {
+	District string `gorm:"primaryKey"`
+	Year     int    `gorm:"primaryKey;autoIncrement:false"`
+	N        int    `gorm:"primaryKey;autoIncrement:false"`
+	Position int    `gorm:"primaryKey;autoIncrement:false"`
+	Body     string
+}
+
+func (listItemRow) TableName() string { return "list_items" }
+
+type allocationRow struct {
+	ID       string `gorm:"primaryKey"`
+	District string
+	Year     int
+	N        int
+	Version  string
+	Base     string
+}
+
+func (allocationRow) TableName() string { return "list_allocations" }
+
+// parseVersion splits a list version such as «2026.3» into year and number.
+func parseVersion(version string) (year, n int, err error) {
+	a, b, ok := strings.Cut(version, ".")
+	year, err1 := strconv.Atoi(a)
+	n, err2 := strconv.Atoi(b)
+	if !ok || err1 != nil || err2 != nil || year < 1 || n < 1 || formatListVersion(year, n) != version {
+		return 0, 0, db.Invalid(CodeVersion, "清单版本 %.40q 无效：应形如 2026.3", version)
+	}
+	return year, n, nil
+}
+
+func formatListVersion(year, n int) string { return fmt.Sprintf("%d.%d", year, n) }
+
+func newListRow(v record.ListVersion, changes []procedure.ListChange) (listRow, error) {
+	year, n, err := parseVersion(v.Version)
+	if err != nil {
+		return listRow{}, err
+	}
+
+	body, err := db.Encode(append([]procedure.ListChange{}, changes...))
+	return listRow{
+		District:   v.District,
+		Year:       year,
+		N:          n,
+		Version:    v.Version,
+		Base:       v.Base,
+		Why:        v.Why,
+		CaseNumber: v.Case,
+		BroughtBy:  v.By,
+		Published:  db.Micros(v.Published),
+		Changes:    body,
+	}, err
+}
+
+func (r listRow) toListVersion() (record.ListVersion, error) {
+	return record.ListVersion{
+		District:  r.District,
+		Version:   r.Version,
+		Base:      r.Base,
+		Why:       r.Why,
+		Case:      r.CaseNumber,
+		By:        r.BroughtBy,
+		Published: db.Moment(r.Published),
+	}, nil
+}
+
+// numberAddedItems returns the changes with numbers for the added items: 2026.3-1 is the first that version 2026.3
+// added. A number depends on the event alone, not on other publications, and is never used twice.
+func numberAddedItems(version string, changes []procedure.ListChange) []procedure.ListChange {
+	changes = slices.Clone(changes)
+	n := 0
+	for i := range changes {
+		if changes[i].Op == "add" && changes[i].Item.No == "" {
+			n++
+			changes[i].Item.No = itemNumber(version, n)
+		}
+	}
+	return changes
+}
+
+func itemNumber(version string, n int) string { return fmt.Sprintf("%s-%d", version, n) }
+
+// listCounter is the prefix under which the table counters numbers the versions of a district's list.
+const listCounter = "list"
+
+// AllocateListVersion reserves the next version of a district's list, such as 2026.3, and returns it with base, the
+// version before it. A repeated call with the same key (case and step) returns the same result.
+func (s *Store) AllocateListVersion(
+	ctx context.Context, district string, year int, key string,
+) (version, base string, err error) {
+	err = s.db.Transaction(ctx, func(tx *gorm.DB) error {
+		// The counter's row is the lock; it also numbers versions that are allocated and not published yet.
+		n, err := NextCounterValue(tx, district, listCounter, year)
+		if err != nil {
+			return err
+		}
+
+		old, found, err := db.Optional[allocationRow](tx.Where("id = ?", key), "the list version")
+		if err != nil {
+			return err
+		}
+		if found {
+			version, base = old.Version, old.Base
+			return errAlreadyAllocated
+		}
+		if base, err = newestVersion(tx, district, year, int(n)); err != nil {
+			return err
+		}
+
+		version = formatListVersion(year, int(n))
+		row := allocationRow{ID: key, District: district, Year: year, N: int(n), Version: version, Base: base}
+		return db.ErrorOf(tx.Create(&row), "give the list version")
+	})
+	if errors.Is(err, errAlreadyAllocated) {
+		err = nil
+	}
+	return version, base, err
+}
+
+// errAlreadyAllocated rolls a counter back when the key had its number already.
+var errAlreadyAllocated = errors.New("the number was given before")
+
+// newestVersion returns the newest allocated or published version before (year, n), or "".
+func newestVersion(tx *gorm.DB, district string, year, n int) (string, error) {
+	var newest listRow
+	for _, table := range []string{listsTable, "list_allocations"} {
+		var row listRow
+		err := tx.Table(table).Select("year, n, version").
+			Where("district = ? AND (year < ? OR (year = ? AND n < ?))", district, year, year, n).
+			Order("year DESC, n DESC").Limit(1).Scan(&row).Error
+		if err != nil {
+			return "", fmt.Errorf("read the newest list: %w", err)
+		}
+		if row.Year > newest.Year || (row.Year == newest.Year && row.N > newest.N) {
+			newest = row
+		}
+	}
+	return newest.Version, nil
+}
+
+// ListOwner returns the district whose list is in force for the cases of a district: itself, or the one that a
+// street has joined.
+func (r *Reader) ListOwner(ctx context.Context, district string) (string, error) {
+	u, _, err := db.Optional[UnitRow](r.db.Read(ctx).Where("code = ? AND joined = ?", district, true),
+		"the district of the list")
+	if err != nil {
+		return "", err
+	}
+	return cmp.Or(u.District, district), nil
+}
+
+// Lists returns the versions of a district's list without their items, newest first. The district ""
+// means all districts.
+func (r *Reader) Lists(ctx context.Context, district string) ([]record.ListVersion, error) {
+	q := r.db.Read(ctx).Order("year DESC, n DESC, district")
+	if district != "" {
+		q = q.Where("district = ?", district)
+	}
+	return db.List(q, "lists", listRow.toListVersion)
+}
+
+// List returns a version of a district's list with its items, or the newest version for "". It returns CodeList
+// if there is none.
+func (r *Reader) List(ctx context.Context, district, version string) (record.ListVersion, error) {
+	var rows []listRow
+	err := r.db.Read(ctx).Where("district = ?", district).Order("year, n").Find(&rows).Error
+	if err != nil {
+		return record.ListVersion{}, fmt.Errorf("read the list: %w", err)
+	}
+
+	if version != "" {
+		i := slices.IndexFunc(rows, func(row listRow) bool { return row.Version == version })
+		rows = rows[:i+1]
+	}
+	if len(rows) == 0 {
+		return record.ListVersion{}, db.NotFound(CodeList, "%.40s 无此版本的清单", district)
+	}
+
+	v, err := rows[len(rows)-1].toListVersion()
+	if err != nil {
+		return v, err
+	}
+	v.Items, err = computeListItems(r.db.Read(ctx), rows)
+	return v, err
+}
+
+// computeListItems returns the items of the newest version in rows, which are oldest first: it applies the later
+// changes to the last import. It also applies the changes published between the import's base and the import, which the
+// importing user had not seen.
+func computeListItems(tx *gorm.DB, rows []listRow) ([]procedure.ListItem, error) {
+	from := len(rows) - 1
+	for from > 0 && rows[from].CaseNumber != "" {
+		from--
+	}
+	first := rows[from]
+	q := tx.Where("district = ? AND year = ? AND n = ?", first.District, first.Year, first.N).Order("position")
+
+	items, err := db.List(q, "the items", func(row listItemRow) (procedure.ListItem, error) {
+		return db.Decode[procedure.ListItem](row.Body)
+	})
+	if err != nil {
+		return nil, err
+	}
+
+	for _, row := range append(versionsAfter(rows[:from], first.Base), rows[from:]...) {
+		changes, err := db.Decode[[]procedure.ListChange](row.Changes)
+		if err != nil {
+			return nil, err
+		}
+		for _, c := range changes {
+			items = applyChange(items, c)
+		}
+	}
+
+	return items, nil
+}
+
+// applyChange removes or replaces in place the item with c's number, and returns the list. An item that is new to the
+// list is appended.
+func applyChange(items []procedure.ListItem, c procedure.ListChange) []procedure.ListItem {
+	i := slices.IndexFunc(items, func(it procedure.ListItem) bool { return it.No == c.Item.No })
+	switch {
+	case c.Op == "remove" && i >= 0:
+		return slices.Delete(items, i, i+1)
+	case c.Op == "remove":
+		return items
+	case i >= 0 && c.KeepsAdmission:
+		items[i] = c.Item.WithAdmissionOf(items[i])
+		return items
+	case i >= 0:
+		items[i] = c.Item
+		return items
+	}
+	return append(items, c.Item)
+}
+
+// versionsAfter returns the rows that follow the version base, or nil if base is not among them.
+func versionsAfter(rows []listRow, base string) []listRow {
+	i := slices.IndexFunc(rows, func(row listRow) bool { return row.Version == base })
+	if i < 0 {
+		return nil
+	}
+	return slices.Clone(rows[i+1:])
+}

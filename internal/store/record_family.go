@@ -1,0 +1,117 @@
+package store
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/record"
+	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/visibility"
+)
+
+// Linked cases (关联办件): a case keeps the numbers of those it has opened, and each of them that of its parent.
+
+type childCase struct {
+	Number string `json:"number"`
+	Ends   bool   `json:"ends,omitempty"` // the child ends if its parent ends early
+}
+
+func foldChildOpened(f *fold, _ procedure.Event, p procedure.Child) error {
+	f.c.Children = append(f.c.Children, childCase{Number: p.Case, Ends: p.Ends})
+	return nil
+}
+
+// Family returns those of a case's parent, children, siblings and reapplications that the scope sees, or
+// nil if it has no links.
+func (r *Reader) Family(ctx context.Context, s record.Scope, number string) (*record.Family, error) {
+	of, err := r.readCaseDoc(ctx, number)
+	if err != nil {
+		return nil, err
+	}
+
+	var later []childCase
+	if !of.State.Open() {
+		if later, err = r.readReapplications(ctx, number); err != nil {
+			return nil, err
+		}
+	}
+
+	if of.Parent == "" && len(of.Children)+len(later) == 0 {
+		return nil, nil
+	}
+
+	var above caseDoc
+	if of.Parent != "" {
+		if above, err = r.readCaseDoc(ctx, of.Parent); err != nil {
+			return nil, err
+		}
+	}
+
+	numbers := []string{of.Parent}
+	for _, o := range slices.Concat(of.Children, above.Children, later) {
+		numbers = append(numbers, o.Number)
+	}
+	var rows []caseRow
+	mine := visibility.To(s, casesTable, "number")
+	err = r.db.Read(ctx).Where(mine.SQL(), mine.Args()...).Where("number IN ?", numbers).Find(&rows).Error
+	if err != nil {
+		return nil, fmt.Errorf("read the linked cases: %w", err)
+	}
+
+	cases, err := r.decodeCases(ctx, rows)
+	if err != nil {
+		return nil, err
+	}
+
+	seen := func(list []childCase) []record.Case { // in the order in which they were opened
+		found := []record.Case{}
+		for _, o := range list {
+			i := slices.IndexFunc(cases, func(c record.Case) bool { return c.Number == o.Number && o.Number != number })
+			if i >= 0 {
+				found = append(found, cases[i])
+			}
+		}
+		return found
+	}
+
+	f := &record.Family{Children: seen(of.Children), Siblings: seen(above.Children), Later: seen(later)}
+	if parent := seen([]childCase{{Number: of.Parent}}); len(parent) > 0 {
+		f.Parent = &parent[0]
+	}
+	return f, nil
+}
+
+// readReapplications returns the filings that reapply for the closed case number (再次申请, 重办), also withdrawn
+// and refused ones.
+func (r *Reader) readReapplications(ctx context.Context, number string) ([]childCase, error) {
+	numbers, err := db.Column[string](
+		r.db.Read(ctx).Model(&filingRow{}).Where("reapplies = ?", number).Order("case_number"),
+		"case_number",
+		"the later cases",
+	)
+	return db.Map(numbers, func(n string) childCase { return childCase{Number: n} }), err
+}
+
+// ChildrenEndingWith returns the numbers of a case's children, open or closed, that are marked to end if their
+// parent ends early.
+func (r *Reader) ChildrenEndingWith(ctx context.Context, number string) ([]string, error) {
+	of, err := r.readCaseDoc(ctx, number)
+	var numbers []string
+	for _, o := range of.Children {
+		if o.Ends {
+			numbers = append(numbers, o.Number)
+		}
+	}
+	return numbers, err
+}
+
+// readCaseDoc returns the projection of a case, or the zero value if it has none.
+func (r *Reader) readCaseDoc(ctx context.Context, number string) (caseDoc, error) {
+	docs, err := db.Bodies[caseDoc](r.db.Read(ctx).Table(casesTable).Where("number = ?", number), "the case")
+	if err != nil || len(docs) == 0 {
+		return caseDoc{}, err
+	}
+	return docs[0], nil
+}

@@ -1,0 +1,284 @@
+package store
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+
+	"gorm.io/gorm"
+
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/record"
+	"gongzhi/internal/store/db"
+)
+
+// This file applies the events by which a case writes into a register (台账), a table that cases fill. Each write is
+// stored as a separate entry that belongs to one case. So cases that write the same row do not wait for each other, and
+// the entries of one case can be recomputed without the others.
+
+// registerEntryRow is one event, or one imported row, that wrote into a register.
+type registerEntryRow struct {
+	CaseNumber string `gorm:"primaryKey"`
+	Seq        int64  `gorm:"primaryKey;autoIncrement:false"`
+	District   string
+	Register   string
+	Unit       string
+	RowID      string
+	NameID     string
+	RowKey     string // see rowKey
+	Readers    string // see readersColumn
+	At         int64
+	State      string
+	Name       string
+	Search     string
+	Heads      string // []record.RegisterColumn
+	Body       string // []storedCell: those that were filled or are private, the name first
+	ImportedBy string // the name of the user who imported the entry; empty if a case wrote it
+
+	withdrawn bool // saveEntries deletes it
+}
+
+// storedCell is a cell with its value, or a private one with the field of the case that has the value.
+type storedCell struct {
+	record.RegisterCell
+	Field string `json:"field,omitempty"`
+}
+
+func (registerEntryRow) TableName() string { return entriesTable }
+
+// completeRegisterEntry sets e.Fields to the current form's values for the register's columns, without the private
+// ones, and a digest of the key field. before holds the events that precede e in the same append.
+func (s *Store) completeRegisterEntry(tx *gorm.DB, e *procedure.Event, before []procedure.Event) error {
+	var p procedure.Registered
+	if json.Unmarshal(e.Data, &p) != nil { // the fold refuses it
+		return nil
+	}
+
+	opened, err := s.formOfEntry(tx, e.Case, p, before)
+	if opened == nil || err != nil {
+		return err
+	}
+	form, err := db.Decode[map[string]json.RawMessage](string(opened))
+	if err != nil {
+		return fmt.Errorf("the application of %s: %w", e.Case, err)
+	}
+
+	p.Resolve(form)
+	if err := addPeople(tx, e.Case, p, before, form); err != nil {
+		return err
+	}
+
+	values := map[string]json.RawMessage{}
+	for _, c := range p.Columns {
+		if v := form[c.Field]; !c.Private && normalValue(v) != "" {
+			values[c.Field] = v
+		}
+	}
+
+	if number := documentNumber(form[p.KeyField]); number != "" {
+		digest, err := s.keyDigester(tx, p.Register)
+		if err != nil {
+			return err
+		}
+		values[keyMember] = digest(number)
+	} else if err := s.keepErasedKey(tx, e.Case, p, values); err != nil {
+		return err
+	}
+
+	e.Fields, err = json.Marshal(values)
+	return err
+}
+
+// addPeople adds to form the values of the columns that name people: case.filer, and a+b.approver for
+// the stages a and b.
+func addPeople(
+	tx *gorm.DB, number string, p procedure.Registered, before []procedure.Event, form map[string]json.RawMessage,
+) error {
+	for _, c := range p.Columns {
+		stages, role, isPerson := strings.Cut(c.Field, ".")
+		if !isPerson {
+			continue
+		}
+
+		events, err := readEarlierEvents(tx, number, before, procedure.CaseStarted, procedure.TaskAnswered,
+			procedure.TaskReopened, procedure.StageLeft)
+		if err != nil {
+			return err
+		}
+
+		events = slices.DeleteFunc(events, func(e procedure.Event) bool {
+			return p.Replaces != 0 && e.Seq > p.Replaces
+		})
+
+		var names []string
+		for stage := range strings.SplitSeq(stages, "+") {
+			for _, a := range record.DecisiveAnswers(events, stage, nil) {
+				if a.Event.Actor.IsStaff() {
+					names = record.AppendOnce(names, a.Event.Actor.Name)
+				}
+			}
+		}
+
+		if role == "filer" && len(events) > 0 {
+			names = []string{events[0].Actor.Name}
+		}
+		form[c.Field], _ = json.Marshal(strings.Join(names, "、")) // a string cannot fail
+	}
+	return nil
+}
+
+// normalValue returns a form value as the text that is compared and searched. It is empty for a field that
+// was not filled in.
+func normalValue(value json.RawMessage) string {
+	var text string
+	if json.Unmarshal(value, &text) != nil {
+		text = string(value)
+	}
+	// Remove NUL, because PostgreSQL would reject the text, and the case's events in the same transaction with it.
+	text = record.NormalizeName(strings.ReplaceAll(text, "\x00", ""))
+	if text == "[]" {
+		return ""
+	}
+	return text
+}
+
+// foldRegisterEntered adds an entry to a register, unless e's actor is a person or the first column, which names
+// the row, is empty.
+func foldRegisterEntered(f *fold, e procedure.Event, p procedure.Registered) error {
+	if len(e.Fields) == 0 || len(p.Columns) == 0 || !e.Actor.IsSystem() {
+		return nil
+	}
+
+	values, err := db.Decode[map[string]json.RawMessage](string(e.Fields))
+	if err != nil {
+		return err
+	}
+	if normalValue(values[p.Columns[0].Field]) == "" {
+		return nil
+	}
+
+	// Events of earlier releases do not say which columns a resident has filled in.
+	if p.Readers == "" && f.c.InitiatorRole == procedure.Resident && p.Register != procedure.ProjectList {
+		p.Readers = procedure.ReadersCase
+	}
+
+	row := registerEntryRow{
+		CaseNumber: f.number,
+		Seq:        e.Seq,
+		District:   f.c.District,
+		Unit:       f.c.Unit,
+		At:         db.Micros(e.At),
+	}
+
+	if p.Replaces != 0 {
+		row.Seq = p.Replaces
+		row.At = db.Micros(p.EnteredAt)
+		row.withdrawn = p.Withdrawn
+		f.entries = slices.DeleteFunc(f.entries, func(o registerEntryRow) bool { return o.Seq == row.Seq })
+	}
+	err = row.fill(p.WithDefaults(), values)
+	f.entries = append(f.entries, row)
+	return err
+}
+
+// fill sets the entry's register, name, keys, readers, cells and search text from values. The caller sets its
+// other fields first.
+func (e *registerEntryRow) fill(p procedure.Registered, values map[string]json.RawMessage) (err error) {
+	source, label := e.CaseNumber, e.CaseNumber
+	if e.ImportedBy != "" {
+		source, label = fmt.Sprintf("%s/%d", e.CaseNumber, e.Seq), importedLabel
+	}
+
+	var heads []record.RegisterColumn
+	var cells []storedCell
+	var words []string
+	for _, c := range p.Columns {
+		head := record.RegisterColumn{
+			Title:   c.Title,
+			Type:    c.Type,
+			Private: c.Private,
+			Places:  c.Places,
+			Unit:    c.Unit,
+			Columns: c.Columns,
+		}
+
+		heads = append(heads, head)
+		if c.Private {
+			if e.ImportedBy == "" { // an import has no case that keeps the value
+				cells = append(cells, storedCell{record.RegisterCell{RegisterColumn: head}, c.Field})
+			}
+			continue
+		}
+
+		value, filled := values[c.Field]
+		if !filled {
+			continue
+		}
+		cells = append(cells, storedCell{RegisterCell: record.RegisterCell{RegisterColumn: head, Value: value}})
+
+		if c.Places > 0 || c.Type == procedure.FieldChoices || c.Type == procedure.FieldRows {
+			words = append(words, record.NormalizeName(strings.ReplaceAll(c.Text(value), "\x00", "")))
+		} else if !slices.Contains(unsearchableTypes, c.Type) {
+			words = append(words, normalValue(value))
+		}
+	}
+
+	e.Register = p.Register
+	e.State = p.State
+	e.Name = normalValue(values[p.Columns[0].Field])
+	e.RowKey = rowKey(p, source, values)
+	e.Readers = readersColumn(p)
+	e.NameID = db.KeyOf(p.Register, e.Name)
+	e.RowID, e.Search = e.rowID(), strings.Join(append(words, record.NormalizeName(label)), "\n")
+	if e.Heads, err = db.Encode(heads); err != nil {
+		return err
+	}
+
+	e.Body, err = db.Encode(cells)
+	return err
+}
+
+func (e registerEntryRow) rowID() string {
+	return db.KeyOf(e.District, e.Register, e.Unit, cmp.Or(e.RowKey, e.Name))
+}
+
+// saveEntries upserts register entries, and deletes the withdrawn ones. It first moves them, in place, to their unit's
+// present district and a merged unit's successor.
+func saveEntries(tx *gorm.DB, entries []registerEntryRow) error {
+	codes := db.Map(entries, func(e registerEntryRow) string { return e.Unit })
+	units, err := UnitsByCode(tx, codes)
+	if err != nil {
+		return err
+	}
+
+	for i := range entries {
+		if e, u := &entries[i], units[entries[i].Unit]; len(u.Former) > 0 {
+			e.District, e.Unit = u.District, cmp.Or(u.MergedInto, u.Code)
+			e.RowID = e.rowID()
+		}
+	}
+
+	kept := slices.DeleteFunc(slices.Clone(entries), func(e registerEntryRow) bool { return e.withdrawn })
+	if err := db.Upsert(tx, kept, "case_number", "seq"); err != nil {
+		return err
+	}
+
+	for _, e := range entries {
+		if !e.withdrawn {
+			continue
+		}
+		err := tx.Where("case_number = ? AND seq = ?", e.CaseNumber, e.Seq).Delete(&registerEntryRow{}).Error
+		if err != nil {
+			return fmt.Errorf("withdraw entry %d of %s: %w", e.Seq, e.CaseNumber, err)
+		}
+	}
+
+	return nil
+}
+
+// unsearchableTypes are stored in another form than they are shown, so a search would find what is not on the screen.
+var unsearchableTypes = []procedure.FieldType{
+	procedure.FieldMoney, procedure.FieldYes, procedure.FieldUnit, procedure.FieldUnits,
+}

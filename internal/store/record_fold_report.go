@@ -1,0 +1,87 @@
+package store
+
+import (
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/visibility"
+)
+
+// This file updates the tables that pages read when a case is merged into another one (并案, a "joinder"), and when a
+// revised form changes which community the case concerns.
+
+// foldCaseJoined records or undoes a joinder (并案): p.Case was joined to this case, or else this case was
+// joined to p.Into.
+func foldCaseJoined(f *fold, e procedure.Event, p procedure.Joined) error {
+	switch {
+	case p.Case != "" && p.Undone:
+		f.c.Joined = slices.DeleteFunc(slices.Clone(f.c.Joined), func(number string) bool { return number == p.Case })
+	case p.Case != "":
+		f.c.Joined = append(slices.Clip(f.c.Joined), p.Case)
+	case p.Undone:
+		f.c.JoinedTo, f.c.JoinedAt = "", nil
+	default:
+		f.c.JoinedTo, f.c.JoinedAt = p.Into, new(db.Clean(e.At))
+	}
+	return nil
+}
+
+// reroute applies a correction that names another community, which then sees the case, or that makes the case a
+// complaint, which is then hidden from a.KeptFrom. It marks all tasks as misrouted, and moves a resident's case (not a
+// clerk's) to that community or the district.
+func (f *fold) reroute(a procedure.Amends) error {
+	unit := a.Community
+	switch {
+	case a.KeptFrom != "":
+		unit = f.c.District
+		f.hideFromUnit(a.KeptFrom)
+	case unit != "":
+		f.addHolder(procedure.Holder{Unit: unit, Role: procedure.Resident})
+	default:
+		return nil
+	}
+
+	if f.c.InitiatorRole == procedure.Resident {
+		f.c.Unit = unit
+	}
+	tasks, err := f.tasks.allItems()
+	for _, it := range tasks {
+		it.value.Misrouted, it.dirty = true, true
+	}
+
+	return err
+}
+
+// hideFromUnit hides a complaint case from unit, and removes all its holders but the user who filed it and that user's
+// role. A role of a street or community, a resident and the service role are moved to the district, so that the user's
+// own unit loses access.
+func (f *fold) hideFromUnit(unit string) {
+	f.holders, f.holdersReset = nil, true
+	f.addHolder(procedure.Holder{Role: procedure.Role(visibility.HiddenFromRole(unit))})
+	filer := procedure.Holder{Unit: f.c.Unit, Role: f.c.InitiatorRole}
+	level := filer.Role.Level()
+	if level == procedure.Community || level == procedure.Street || filer.Role == procedure.Resident ||
+		filer.Role == procedure.Service {
+		filer.Unit = f.c.District
+	}
+	f.addHolder(filer)
+	filer.User = f.c.Initiator
+	f.addHolder(filer)
+}
+
+// clearHolders deletes the holder and area rows of some cases.
+func clearHolders(tx *gorm.DB, numbers []string) error {
+	if len(numbers) == 0 {
+		return nil
+	}
+	for _, row := range []any{&holderRow{}, &areaRow{}} {
+		if err := tx.Where("case_number IN ?", numbers).Delete(row).Error; err != nil {
+			return fmt.Errorf("clear the holders of cases: %w", err)
+		}
+	}
+	return nil
+}

@@ -1,0 +1,92 @@
+package store
+
+import (
+	"context"
+	"database/sql"
+	"fmt"
+	"regexp"
+	"strconv"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/store/db"
+)
+
+func caseNumber(district, prefix string, year int, n int64) string {
+	return fmt.Sprintf("%s-%s-%d-%03d", district, prefix, year, n)
+}
+
+// NextCounterValue increments a counter without gaps: its row stays locked until the transaction ends, and is
+// rolled back with it. A new counter begins after the numbers that restores have skipped, because the lost data
+// may have used them.
+func NextCounterValue(tx *gorm.DB, district, prefix string, year int) (int64, error) {
+	return advanceCounter(tx, district, prefix, year, 1)
+}
+
+// advanceCounter creates a counter if it is new, locks it, adds step to it and returns its value.
+func advanceCounter(tx *gorm.DB, district, prefix string, year int, step int64) (int64, error) {
+	var n int64
+	result := tx.Raw(`INSERT INTO counters (district, prefix, year, n)
+		VALUES (?, ?, ?, CAST(? AS BIGINT) + (SELECT COALESCE(sum(skipped), 0) FROM restores WHERE last_year >= ?))
+		ON CONFLICT (district, prefix, year) DO UPDATE SET n = counters.n + ? RETURNING n`,
+		district, prefix, year, step, year, step).Scan(&n)
+	return n, db.ErrorOf(result, "count")
+}
+
+// SetCounter makes n the last allocated serial of a district, prefix and year, to continue an old numbering. It
+// refuses a lower n.
+func (s *Store) SetCounter(ctx context.Context, district, prefix string, year int, n int64) error {
+	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
+		result := tx.Exec(`INSERT INTO counters (district, prefix, year, n) VALUES (?, ?, ?, ?)
+			ON CONFLICT (district, prefix, year) DO UPDATE SET n = excluded.n WHERE counters.n <= excluded.n`,
+			district, prefix, year, n)
+		return db.RequireChange(result, "set the counter",
+			db.Conflict(CodeCounter, "编号不得回退：%s-%s-%d 已编至 %d 之后", district, prefix, year, n))
+	})
+}
+
+var numberParts = regexp.MustCompile(`^(.+)-([^-]+)-(\d{4})-(\d{3,18})$`)
+
+// caseSeries is the case numbers that one counter gives out.
+type caseSeries struct {
+	district, prefix string
+	year             int
+}
+
+func (s caseSeries) number(serial int64) string {
+	return caseNumber(s.district, s.prefix, s.year, serial)
+}
+
+// parseCaseNumber splits a case number. It returns zero values for a text that is not a number as the
+// store allocates them.
+func parseCaseNumber(number string) (_ caseSeries, serial int64, ok bool) {
+	part := numberParts.FindStringSubmatch(number)
+	if part == nil {
+		return caseSeries{}, 0, false
+	}
+	year, _ := strconv.Atoi(part[3])
+	serial, _ = strconv.ParseInt(part[4], 10, 64)
+	return caseSeries{district: part[1], prefix: part[2], year: year}, serial, true
+}
+
+// SkipCaseNumber raises the counter to a case number that a restore has lost, so that it is not reused. It ignores a
+// malformed number.
+func (s *Store) SkipCaseNumber(ctx context.Context, number string) error {
+	series, serial, ok := parseCaseNumber(number)
+	if !ok {
+		return nil
+	}
+	if err := s.SetCounter(ctx, series.district, series.prefix, series.year, serial); procedure.AsError(err) == nil {
+		return err
+	}
+	return nil // the counter is further
+}
+
+// LastStart returns when the newest case began, or the Unix epoch if there is no case.
+func (r *Reader) LastStart(ctx context.Context) (time.Time, error) {
+	var last sql.NullInt64
+	err := r.db.Read(ctx).Raw("SELECT max(started_at) FROM cases").Row().Scan(&last)
+	return time.UnixMicro(last.Int64), err
+}

@@ -65,19 +65,19 @@ func (s *Service) attemptOnTask(
 ) (*ActionResult, error) {
 	prepared, err := s.PrepareOnTask(ctx, id, action)
 	if err = cmp.Or(err, prepared.requireReview()); err != nil {
-		return s.refuseOrReplay(ctx, call, prepared, err)
+		return s.RefuseOrReplay(ctx, call, prepared, err)
 	}
 
 	shared, err := s.Access.CheckStep(ctx, prepared.twoPerson.step, prepared.twoPerson.earlier...)
 	if err != nil {
-		return s.refuseOrReplay(ctx, call, prepared, err)
+		return s.RefuseOrReplay(ctx, call, prepared, err)
 	}
 
 	var byAssistant record.Preparation
 	if action.Preparation != nil {
 		byAssistant, err = s.creditPreparer(ctx, &prepared.Command, *action.Preparation)
 		if err != nil {
-			return s.refuseOrReplay(ctx, call, prepared, err)
+			return s.RefuseOrReplay(ctx, call, prepared, err)
 		}
 	}
 
@@ -126,10 +126,10 @@ func (s *Service) ActOnCase(
 
 	prepared, err := s.PrepareOnCase(ctx, number, action)
 	if err = cmp.Or(err, prepared.requireReview()); err != nil {
-		return s.refuseOrReplay(ctx, call, prepared, err)
+		return s.RefuseOrReplay(ctx, call, prepared, err)
 	}
 
-	return s.storeAndDeliver(ctx, call, prepared.Case, nil, prepared.Command, prepared.Input)
+	return s.StoreAndDeliver(ctx, call, prepared.Case, nil, prepared.Command, prepared.Input)
 }
 
 // validateInput refuses an action without its required opinion or file, and files that are unusable or belong to

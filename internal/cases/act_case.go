@@ -66,7 +66,7 @@ func (loaded Loaded) beginCaseCommand(sent CaseAction) procedure.Command {
 	command := procedure.Command{
 		Case:   loaded.Case.Number,
 		Action: sent.Action,
-		Actor:  loaded.who.Actor(),
+		Actor:  loaded.Who.Actor(),
 		Ground: sent.Ground,
 	}
 

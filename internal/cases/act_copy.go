@@ -51,14 +51,14 @@ func (s *Service) ReadCopy(ctx context.Context, call idempotency.Call, id string
 
 	if received.ReadAt != nil {
 		alreadyRead := procedure.Conflictf("copy.read", "%s已阅。", cmp.Or(received.ReadBy, "同事"))
-		return s.refuseOrReplay(ctx, call, Prepared{}, alreadyRead)
+		return s.RefuseOrReplay(ctx, call, Prepared{}, alreadyRead)
 	}
 
 	command := procedure.Command{Case: kase.Number, Action: procedure.ActRead, Task: id, Actor: actor}
 	if !kase.State.Open() {
 		return s.readCopyOfClosedCase(ctx, call, command)
 	}
-	return s.storeAndDeliver(ctx, call, kase, nil, command, input{})
+	return s.StoreAndDeliver(ctx, call, kase, nil, command, input{})
 }
 
 // readCopyOfClosedCase marks the copy as read without a workflow. The mark is stored outside the event log, whose last

@@ -13,7 +13,7 @@ import (
 // PrepareOnTask validates an action on a task and returns its command. Nothing is stored. Once the task is found, a
 // refusal too comes with the case, the task and the input, so that the caller can save a draft.
 func (s *Service) PrepareOnTask(ctx context.Context, id string, sent TaskAction) (Prepared, error) {
-	loaded, task, err := s.loadTask(ctx, id)
+	loaded, task, err := s.LoadTask(ctx, id)
 	if err != nil {
 		return Prepared{}, err
 	}
@@ -70,7 +70,7 @@ func newTaskRequest(s *Service, loaded Loaded, task record.Task, sent TaskAction
 		fields:       sent.Fields,
 		secondPerson: sent.SecondPerson,
 	}
-	if loaded.takesForm(task) && loaded.holdsTask(task) && sent.Action == procedure.ActAnswer {
+	if loaded.takesForm(task) && loaded.HoldsTask(task) && sent.Action == procedure.ActAnswer {
 		entered.form = sent.Form
 	}
 
@@ -107,7 +107,7 @@ func (r *taskRequest) beginCommand() {
 		Case:     r.task.Case,
 		Action:   r.sent.Action,
 		Task:     r.task.ID,
-		Actor:    r.loaded.actorForTask(r.task),
+		Actor:    r.loaded.ActorForTask(r.task),
 		Answer:   r.sent.Answer,
 		ReturnTo: r.sent.ReturnTo,
 		Mode:     r.sent.Mode,
@@ -248,7 +248,7 @@ func (r *taskRequest) readAnswerForm(ctx context.Context) error {
 	if answered.amended != nil {
 		entered.persons = answered.check.Persons
 		entered.fields = answered.form // the record carries the application as it is from now on
-		entered.formAttachments, err = r.service.NewFormAttachments(ctx, r.loaded.proc, r.task.Case, answered.form)
+		entered.formAttachments, err = r.service.NewFormAttachments(ctx, r.loaded.Proc, r.task.Case, answered.form)
 		if err != nil {
 			return err
 		}
@@ -303,7 +303,7 @@ func encodeDisputedFields(loaded Loaded, o Action, fields []string) (json.RawMes
 	var schema struct {
 		Properties map[string]json.RawMessage `json:"properties"`
 	}
-	if err := json.Unmarshal(loaded.proc.Schema, &schema); err != nil {
+	if err := json.Unmarshal(loaded.Proc.Schema, &schema); err != nil {
 		return nil, err
 	}
 	unknown := func(f string) bool { return schema.Properties[f] == nil }

@@ -60,10 +60,10 @@ func TestAnOperatorDoesNotReassignToHimself(t *testing.T) {
 	t.Parallel()
 	refuses := func(action procedure.Action) sampleRule[bool] {
 		o := Action{ActionView: ActionView{Action: action}}
-		return ruleOf(t, func(s *sample) bool { return requireOtherHolder(s.who, o, s.task.Holder) != nil })
+		return ruleOf(t, func(s *sample) bool { return requireOtherHolder(s.Who, o, s.task.Holder) != nil })
 	}
 	alsoInOffice := func(s *sample) {
-		s.who.Posts = append(s.who.Posts, record.Post{Unit: "street", Role: procedure.StreetOffice})
+		s.Who.Posts = append(s.Who.Posts, record.Post{Unit: "street", Role: procedure.StreetOffice})
 	}
 	rule := refuses(procedure.ActTransfer)
 	rule.gives(false, "another's post", asOperator)
@@ -75,7 +75,7 @@ func TestAnOperatorDoesNotReassignToHimself(t *testing.T) {
 
 	inFinance := func(unit string) func(*sample) {
 		post := record.Post{Unit: unit, Role: procedure.Member, Placement: record.Placement{Office: "财务科"}}
-		return func(s *sample) { s.who.Posts = append(s.who.Posts, post) }
+		return func(s *sample) { s.Who.Posts = append(s.Who.Posts, post) }
 	}
 	toFinance := func(s *sample) { s.task.Holder.Role = procedure.OfficeRole(procedure.Street, "财务科") }
 	rule.gives(true, "his own office", asOperator, toFinance, inFinance("street"))

@@ -41,7 +41,7 @@ func (loaded Loaded) authorize(o Action, by procedure.Actor) Action {
 	c := procedure.Command{Action: o.Action, Task: o.Task, Answer: o.Answer, Actor: by}
 	c.Actor = loaded.chooseActor(c)
 	// all other actions need a task or a role
-	if (o.Action == procedure.ActUrge || o.Action == procedure.ActCopy) && loaded.who.ReadsOnly() {
+	if (o.Action == procedure.ActUrge || o.Action == procedure.ActCopy) && loaded.Who.ReadsOnly() {
 		o = o.withRefusal(procedure.Errorf(procedure.Forbidden, "post.read_only", "您的岗位仅有查阅权限，无法办理。"))
 	}
 	return o.withRefusal(loaded.checkSystemAction(c)).
@@ -91,18 +91,18 @@ func (loaded Loaded) openTasksKey() string {
 	return strings.Join(open, " ")
 }
 
-func (loaded Loaded) holdsTask(t record.Task) bool {
-	_, ok := loaded.who.ActorFor(t.Holder, loaded.Case.Kind)
+func (loaded Loaded) HoldsTask(t record.Task) bool {
+	_, ok := loaded.Who.ActorFor(t.Holder, loaded.Case.Kind)
 	return ok
 }
 
-// actorForTask returns the actor as which the user acts on a task: in the holder's post if possible, otherwise
+// ActorForTask returns the actor as which the user acts on a task: in the holder's post if possible, otherwise
 // in the active one.
-func (loaded Loaded) actorForTask(t record.Task) procedure.Actor {
-	if a, ok := loaded.who.ActorFor(t.Holder, loaded.Case.Kind); ok {
+func (loaded Loaded) ActorForTask(t record.Task) procedure.Actor {
+	if a, ok := loaded.Who.ActorFor(t.Holder, loaded.Case.Kind); ok {
 		return a
 	}
-	return loaded.who.Actor()
+	return loaded.Who.Actor()
 }
 
 // answerActions returns an action for each answer of a task. The first allowed one that moves the case
@@ -129,7 +129,7 @@ func (loaded Loaded) TaskActions(t record.Task) []Action {
 		loaded.reassignAction(t, procedure.ActDelegate, shared),
 	)
 
-	if !loaded.proc.NoAddedSigners {
+	if !loaded.Proc.NoAddedSigners {
 		actions = append(actions, loaded.reassignAction(t, procedure.ActAddBefore, shared),
 			loaded.reassignAction(t, procedure.ActAddAfter, shared))
 	}
@@ -165,7 +165,7 @@ func removeOperatorActions(actions []Action, who *access.Principal) []Action {
 // forbidden or blocked.
 func (loaded Loaded) answerAction(task record.Task, option procedure.Option) Action {
 	loaded = loaded.withSnapshot()
-	stage, _ := loaded.proc.Stage(task.Stage)
+	stage, _ := loaded.Proc.Stage(task.Stage)
 	declared, _ := stage.Option(option.Answer)
 	if declared.SkipsForm { // the task may have opened before its stage had fields
 		option.SkipsForm = true
@@ -196,17 +196,17 @@ func (loaded Loaded) answerAction(task record.Task, option procedure.Option) Act
 		},
 	}
 
-	o.Needs.Private = loaded.proc.Withheld.HasOpinion(task.Stage, option.Answer)
+	o.Needs.Private = loaded.Proc.Withheld.HasOpinion(task.Stage, option.Answer)
 	o.Button = loaded.nameConsequence(option, task)
 	if option.Opens != nil {
 		o.Needs.Opens = option.Opens.Kind
 	}
 
-	o = loaded.authorize(o, loaded.actorForTask(task))
+	o = loaded.authorize(o, loaded.ActorForTask(task))
 	if isDecidingTask(task) {
 		option.Publishes = declared.Publishes
 		o.isEnclosed = option.Publishes != procedure.Enclosed{}
-		o.Needs.PublicOpinion, o.Needs.PublicFiles = loaded.proc.PublicAnswers.Of(task.Stage, option)
+		o.Needs.PublicOpinion, o.Needs.PublicFiles = loaded.Proc.PublicAnswers.Of(task.Stage, option)
 		o.Needs.OpinionTitle = declared.OpinionTitle
 		o.Needs.AttachmentTitle = declared.AttachmentTitle
 	}

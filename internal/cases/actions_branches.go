@@ -27,7 +27,7 @@ type caseBranches struct {
 // branch has a condition, or if the case is too long.
 func (s *Service) loadBranches(ctx context.Context, loaded Loaded) (*caseBranches, error) {
 	isOwn := func(t record.Task) bool { return t.Unfinished() && loaded.answersTask(t) }
-	if !hasConditions(loaded.proc.Graph) || loaded.Case.Seq > maxEventsForBranches ||
+	if !hasConditions(loaded.Proc.Graph) || loaded.Case.Seq > maxEventsForBranches ||
 		!slices.ContainsFunc(loaded.Tasks, isOwn) {
 		return nil, nil
 	}
@@ -51,7 +51,7 @@ func (s *Service) loadBranches(ctx context.Context, loaded Loaded) (*caseBranche
 		}
 	}
 
-	return newCaseBranches(loaded.proc.Graph, filing), nil
+	return newCaseBranches(loaded.Proc.Graph, filing), nil
 }
 
 func hasConditions(g *procedure.Graph) bool {
@@ -87,11 +87,11 @@ func keepPossible(g *procedure.Graph, filing procedure.Filing) *procedure.Graph 
 // graphAfter returns the graph that the case can follow after an answer to a task.
 func (loaded Loaded) graphAfter(option procedure.Option, t record.Task) *procedure.Graph {
 	if loaded.branches == nil || loaded.branches.byFacts.StepOfStage(t.Stage) == nil {
-		return loaded.proc.Graph
+		return loaded.Proc.Graph
 	}
-	stage, _ := loaded.proc.Stage(t.Stage)
+	stage, _ := loaded.Proc.Stage(t.Stage)
 	// The graph of a definition tests only the filed fields, so an answer that only adds fields cannot change the path.
-	onlyAddsFields := loaded.proc.Definition != "" && len(stage.Writes) == 0
+	onlyAddsFields := loaded.Proc.Definition != "" && len(stage.Writes) == 0
 	if stage.EditsForm && option.TakesForm() && !onlyAddsFields {
 		return loaded.branches.byFiling
 	}

@@ -39,9 +39,9 @@ func (loaded Loaded) CaseActions() []Action {
 // says what follows it.
 func (loaded Loaded) caseAction(action procedure.Action, needs Needs, next string) Action {
 	o := Action{ActionView: ActionView{Action: action, Label: action.Title(), Needs: needs, Next: next}}
-	posts := loaded.proc.Posts(action)
-	o.Irrelevant = len(posts) > 0 && !loaded.who.Has(posts...)
-	return loaded.authorize(o, loaded.who.Actor())
+	posts := loaded.Proc.Posts(action)
+	o.Irrelevant = len(posts) > 0 && !loaded.Who.Has(posts...)
+	return loaded.authorize(o, loaded.Who.Actor())
 }
 
 func (loaded Loaded) suspendAction() Action {
@@ -72,13 +72,13 @@ func (loaded Loaded) republishAction() Action {
 // the case. If an old case does not record that post, any post that may file counts. For other users it returns the
 // active post and false.
 func (loaded Loaded) applicantActor() (who procedure.Actor, known bool) {
-	if loaded.who.Active.Role == procedure.Resident { // a resident has presented the tracking code
-		return loaded.who.Actor(), true
+	if loaded.Who.Active.Role == procedure.Resident { // a resident has presented the tracking code
+		return loaded.Who.Actor(), true
 	}
 
 	roles := []procedure.Role{loaded.Case.InitiatorRole}
 	if loaded.Case.InitiatorRole == "" || loaded.Case.InitiatorRole == procedure.Service {
-		roles = loaded.proc.Starters()
+		roles = loaded.Proc.Starters()
 	}
 
 	// A complaint is hidden from the post in which it was entered, but not from the person who entered it.
@@ -89,7 +89,7 @@ func (loaded Loaded) applicantActor() (who procedure.Actor, known bool) {
 
 	for _, r := range roles {
 		for _, user := range users {
-			if a, ok := loaded.who.ActorFor(procedure.Holder{
+			if a, ok := loaded.Who.ActorFor(procedure.Holder{
 				Unit: loaded.Case.Unit,
 				Role: r,
 				User: user,
@@ -99,7 +99,7 @@ func (loaded Loaded) applicantActor() (who procedure.Actor, known bool) {
 		}
 	}
 
-	return loaded.who.Actor(), false
+	return loaded.Who.Actor(), false
 }
 
 func (loaded Loaded) withdrawAction() Action {
@@ -108,8 +108,8 @@ func (loaded Loaded) withdrawAction() Action {
 			Action: procedure.ActWithdraw,
 			Label:  "撤销申请",
 			Danger: true,
-			Needs:  Needs{Opinion: true, PublicOpinion: loaded.proc.PublicAnswers.End},
-			Next:   "下一步：办件结束，各方收到通知。" + loaded.proc.AbortHint,
+			Needs:  Needs{Opinion: true, PublicOpinion: loaded.Proc.PublicAnswers.End},
+			Next:   "下一步：办件结束，各方收到通知。" + loaded.Proc.AbortHint,
 		},
 	}
 
@@ -119,20 +119,20 @@ func (loaded Loaded) withdrawAction() Action {
 
 	isApproved := loaded.Case.State == procedure.Executing
 	switch {
-	case loaded.proc.Refuses:
+	case loaded.Proc.Refuses:
 		o.Label = "撤回拒绝"
 		o.Needs.OpinionTitle = "撤回理由"
 		o.Next = "下一步：回执不再有效，办件结束，布置单位、准入办和督查收到通知。"
 	case loaded.withdrawal.awaitsStart: // work that has not begun can only be given up
 		o.Label = "撤销事项"
-	case isApproved && loaded.proc.WorkAcceptance != nil: // other units are doing the work
+	case isApproved && loaded.Proc.WorkAcceptance != nil: // other units are doing the work
 		o.Label = "提前结束事项"
 		o.Needs.Ground = []Ground{
 			{Ground: procedure.GroundFinished, Title: "工作已提前完成"},
 			{Ground: procedure.GroundGivenUp, Title: "不再开展，撤销事项"},
 		}
 	case isApproved:
-		o.Label = loaded.proc.Ending(procedure.Cancelled)
+		o.Label = loaded.Proc.Ending(procedure.Cancelled)
 	}
 
 	by, applicant := loaded.applicantActor()
@@ -146,14 +146,14 @@ func (loaded Loaded) withdrawAction() Action {
 }
 
 func (loaded Loaded) terminateAction() Action {
-	o := loaded.caseAction(procedure.ActTerminate, Needs{Opinion: true, PublicOpinion: loaded.proc.PublicAnswers.End},
-		"下一步：办件立即结束，理由记入办理记录。"+loaded.proc.AbortHint)
+	o := loaded.caseAction(procedure.ActTerminate, Needs{Opinion: true, PublicOpinion: loaded.Proc.PublicAnswers.End},
+		"下一步：办件立即结束，理由记入办理记录。"+loaded.Proc.AbortHint)
 	o.Label, o.Danger = "终止办件", true
 	return o.withRefusal(loaded.checkImpartial())
 }
 
 func (loaded Loaded) sendCopyAction() Action {
-	if loaded.who.Service != nil {
+	if loaded.Who.Service != nil {
 		return loaded.addRemarkAction()
 	}
 	return loaded.caseAction(procedure.ActCopy, Needs{Target: true}, "下一步：对方收到抄送，打开时间记入办理记录。")

@@ -18,7 +18,7 @@ func (loaded Loaded) describeNextStep(option procedure.Option, task record.Task)
 	case !isDecidingTask(task):
 		return "下一步：交回原办理人决定。"
 	case task.Sign == procedure.ByQuorum:
-		stage, _ := loaded.proc.Stage(task.Stage)
+		stage, _ := loaded.Proc.Stage(task.Stage)
 		return "下一步：记录您的表决意见。" + cmp.Or(stage.Quorum, &procedure.Quorum{}).String() +
 			"方可通过，结果确定后即继续流转。"
 	case option.After != "":
@@ -35,12 +35,12 @@ func (loaded Loaded) describeNextStep(option procedure.Option, task record.Task)
 		when = "各单位意见收齐或到期后，"
 	}
 
-	declared := loaded.proc.Graph
-	loaded.proc.Graph = loaded.graphAfter(option, task)
+	declared := loaded.Proc.Graph
+	loaded.Proc.Graph = loaded.graphAfter(option, task)
 	var who, periods []string
 	for _, next := range option.Then {
-		stage, ok := loaded.proc.Stage(next)
-		step := loaded.proc.Graph.StepOfStage(next)
+		stage, ok := loaded.Proc.Stage(next)
+		step := loaded.Proc.Graph.StepOfStage(next)
 		isRuledOut := declared.StepOfStage(next) != nil && step == nil
 		if !ok || isRuledOut {
 			continue
@@ -51,15 +51,15 @@ func (loaded Loaded) describeNextStep(option procedure.Option, task record.Task)
 			name = step.Title
 		}
 		// otherwise its post may be one that an answer names
-		if stage.Seat.Where != procedure.AtTarget || loaded.proc.Definition == "" {
+		if stage.Seat.Where != procedure.AtTarget || loaded.Proc.Definition == "" {
 			name += "（" + loaded.describeHolder(stage) + "）"
 		}
 		who, periods = append(who, name), append(periods, loaded.describePeriod(stage))
 	}
 
 	remarks := ""
-	stage, _ := loaded.proc.Stage(task.Stage)
-	if loaded.proc.Definition != "" && slices.Contains(stage.Writes, procedure.Application) {
+	stage, _ := loaded.Proc.Stage(task.Stage)
+	if loaded.Proc.Definition != "" && slices.Contains(stage.Writes, procedure.Application) {
 		remarks = "如修改金额或前序环节使用的字段，将从相关环节起重新办理。"
 	}
 
@@ -76,7 +76,7 @@ func (loaded Loaded) describeNextStep(option procedure.Option, task record.Task)
 	}
 
 	if len(who) == 0 {
-		steps := loaded.proc.Graph.Following(task.Stage, option.Answer)
+		steps := loaded.Proc.Graph.Following(task.Stage, option.Answer)
 		steps = slices.DeleteFunc(steps, func(step procedure.GraphStep) bool { return isReferral(step.ID) })
 		when = cmp.Or(when, loaded.describeRemaining(task, steps))
 		return loaded.describeFollowing(when, usually, steps) + remarks
@@ -88,8 +88,8 @@ func (loaded Loaded) describeNextStep(option procedure.Option, task record.Task)
 // describeDetours returns a sentence on where else the case's facts may lead after an answer, or "". It is for an
 // answer without a form: the check of a form says what its values lead to.
 func (loaded Loaded) describeDetours(option procedure.Option, t record.Task) string {
-	from := loaded.proc.Graph.StepOfStage(t.Stage)
-	goesOn := slices.ContainsFunc(loaded.proc.Graph.Edges, func(e procedure.GraphEdge) bool {
+	from := loaded.Proc.Graph.StepOfStage(t.Stage)
+	goesOn := slices.ContainsFunc(loaded.Proc.Graph.Edges, func(e procedure.GraphEdge) bool {
 		return e.From == from.ID && e.Label == "" && slices.Contains(e.Answers, option.Answer)
 	})
 	if !goesOn || (loaded.takesForm(t) && option.TakesForm()) {
@@ -97,11 +97,11 @@ func (loaded Loaded) describeDetours(option procedure.Option, t record.Task) str
 	}
 
 	var ways []string
-	for _, e := range loaded.proc.Graph.Edges {
+	for _, e := range loaded.Proc.Graph.Edges {
 		if !isDetour(e, from) {
 			continue
 		}
-		switch to := loaded.proc.Graph.Step(e.To); {
+		switch to := loaded.Proc.Graph.Step(e.To); {
 		case to.Kind == procedure.StepEnd:
 			ways = append(ways, "办件结束（"+to.Title+"）")
 		case e.Label != "":
@@ -116,7 +116,7 @@ func (loaded Loaded) describeDetours(option procedure.Option, t record.Task) str
 // describeHolder names who will answer a stage.
 func (loaded Loaded) describeHolder(stage procedure.Stage) string {
 	post := cmp.Or(stage.Seat.Leader.Title(),
-		loaded.seatRole(loaded.proc.SeatOf(stage, loaded.Case.InitiatorRole)).Title())
+		loaded.seatRole(loaded.Proc.SeatOf(stage, loaded.Case.InitiatorRole)).Title())
 	if slices.ContainsFunc(stage.Options, func(o procedure.Option) bool { return o.Applicant }) {
 		return "申请人，可由" + post + "代办"
 	}
@@ -126,7 +126,7 @@ func (loaded Loaded) describeHolder(stage procedure.Stage) string {
 // listReferrals returns the conditional stages of g that an answer to t reaches only if its precondition
 // (Option.Requires) holds. An example is the ruling that follows an upheld objection.
 func (loaded Loaded) listReferrals(t record.Task, g *procedure.Graph) (names []string) {
-	stage, _ := loaded.proc.Stage(t.Stage)
+	stage, _ := loaded.Proc.Stage(t.Stage)
 	for _, option := range stage.Options {
 		if option.Requires == "" || len(option.Then) != 1 {
 			continue
@@ -151,8 +151,8 @@ func (loaded Loaded) describeRemaining(t record.Task, steps []procedure.GraphSte
 	}
 
 	var remaining []string
-	own := loaded.proc.Graph.StepOfStage(t.Stage)
-	for _, step := range loaded.proc.Graph.Steps {
+	own := loaded.Proc.Graph.StepOfStage(t.Stage)
+	for _, step := range loaded.Proc.Graph.Steps {
 		if own.Group != "" && step.Group == own.Group && step.Kind == procedure.StepWait {
 			remaining = append(remaining, "「"+step.Title+"」结束")
 		}
@@ -176,14 +176,14 @@ func (loaded Loaded) describeRemaining(t record.Task, steps []procedure.GraphSte
 // describeTasksBeside returns a clause on the open tasks beside t for which the step next waits too, or ""
 // if there are none.
 func (loaded Loaded) describeTasksBeside(t record.Task, next procedure.GraphStep) string {
-	own := loaded.proc.Graph.StepOfStage(t.Stage)
+	own := loaded.Proc.Graph.StepOfStage(t.Stage)
 	if own.Group == "" || own.Group == next.Group {
 		return ""
 	}
 
 	var titles []string
 	for _, o := range loaded.Tasks {
-		step := loaded.proc.Graph.StepOfStage(o.Stage)
+		step := loaded.Proc.Graph.StepOfStage(o.Stage)
 		isBeside := step != nil && step.ID != own.ID && step.Group == own.Group
 		if isBeside && o.Unfinished() && !o.Optional {
 			titles = record.AppendOnce(titles, "「"+o.Title+"」")
@@ -215,8 +215,8 @@ func (loaded Loaded) seatRole(seat procedure.Seat) procedure.Role {
 		return loaded.Case.InitiatorRole
 	}
 	by := loaded.Case.InitiatorRole
-	if seat.Where == procedure.AtInitiator && seat.Role == loaded.proc.Initiator &&
-		slices.Contains(loaded.proc.Also, by) {
+	if seat.Where == procedure.AtInitiator && seat.Role == loaded.Proc.Initiator &&
+		slices.Contains(loaded.Proc.Also, by) {
 		return by
 	}
 	return seat.Role
@@ -229,7 +229,7 @@ func (loaded Loaded) describePeriod(stage procedure.Stage) string {
 		return ""
 	}
 
-	period, known := loaded.proc.Period(*stage.Within)
+	period, known := loaded.Proc.Period(*stage.Within)
 	i := slices.IndexFunc(loaded.deadlines, func(d record.Deadline) bool { return d.Clock == stage.Clock })
 	switch {
 	case !known:
@@ -237,7 +237,7 @@ func (loaded Loaded) describePeriod(stage procedure.Stage) string {
 	case i < 0:
 		return "，" + period.String() + "内"
 	case loaded.deadlines[i].State == "running":
-		return "，该环节的期限仍为" + loaded.deadlines[i].Deadline.Day.Seen(loaded.now)
+		return "，该环节的期限仍为" + loaded.deadlines[i].Deadline.Day.Seen(loaded.Now)
 	case loaded.deadlines[i].State == "paused":
 		return "，按暂停前的期限继续计时"
 	}
@@ -257,7 +257,7 @@ func (loaded Loaded) describeFollowing(when, usually string, steps []procedure.G
 		steps[0].Kind == procedure.StepWait &&
 		steps[1].Kind == procedure.StepEnd &&
 		!steps[1].Exception
-	if onlyWaits && loaded.proc.ExecutionName != "" {
+	if onlyWaits && loaded.Proc.ExecutionName != "" {
 		return "下一步：" + when + usually + "无需再审批，" + steps[0].Title + "后自动办结。"
 	}
 
@@ -276,7 +276,7 @@ func (loaded Loaded) describeFollowing(when, usually string, steps []procedure.G
 		switch {
 		case step.Kind == procedure.StepEnd && !slices.Contains(step.States, procedure.Completed):
 			text.WriteString("办件结束（" + step.Title + "）")
-		case step.When != "" && loaded.proc.Definition == "": // a definition's conditions are worded for its designer
+		case step.When != "" && loaded.Proc.Definition == "": // a definition's conditions are worded for its designer
 			text.WriteString(step.Title + "（" + step.When + "）")
 		case step.When != "" && len(steps) > 1:
 			text.WriteString(step.Title + "（视情况）")
@@ -296,13 +296,13 @@ func (loaded Loaded) describeFollowing(when, usually string, steps []procedure.G
 // cannotBeSkipped reports whether every case that comes to a step takes it.
 func (loaded Loaded) cannotBeSkipped(step procedure.GraphStep) bool {
 	passes := func(e procedure.GraphEdge) bool { return e.From == step.ID && e.Passes }
-	return step.Group != "" || (step.When == "" && !slices.ContainsFunc(loaded.proc.Graph.Edges, passes))
+	return step.Group != "" || (step.When == "" && !slices.ContainsFunc(loaded.Proc.Graph.Edges, passes))
 }
 
 // conjunction returns the words between two steps of Graph.Following, which run side by side, in turn, or
 // exclude each other.
 func (loaded Loaded) conjunction(first, second procedure.GraphStep) string {
-	follows := slices.ContainsFunc(loaded.proc.Graph.Edges, func(e procedure.GraphEdge) bool {
+	follows := slices.ContainsFunc(loaded.Proc.Graph.Edges, func(e procedure.GraphEdge) bool {
 		return e.From == first.ID && e.To == second.ID
 	})
 	switch {
@@ -316,8 +316,8 @@ func (loaded Loaded) conjunction(first, second procedure.GraphStep) string {
 
 // hasDetour reports whether the facts of a case may lead from a task to another step, whatever its answer.
 func (loaded Loaded) hasDetour(t record.Task) bool {
-	from := loaded.proc.Graph.StepOfStage(t.Stage)
-	return from != nil && slices.ContainsFunc(loaded.proc.Graph.Edges, func(e procedure.GraphEdge) bool {
+	from := loaded.Proc.Graph.StepOfStage(t.Stage)
+	return from != nil && slices.ContainsFunc(loaded.Proc.Graph.Edges, func(e procedure.GraphEdge) bool {
 		return isDetour(e, from)
 	})
 }
@@ -331,7 +331,7 @@ func isDetour(e procedure.GraphEdge, from *procedure.GraphStep) bool {
 func (loaded Loaded) nameConsequence(option procedure.Option, t record.Task) string {
 	const longestVerdict = 4
 	decidesAlone := isDecidingTask(t) && (t.Sign == procedure.Single || t.Sign == procedure.Any)
-	steps := loaded.proc.Graph.Following(t.Stage, option.Answer)
+	steps := loaded.Proc.Graph.Following(t.Stage, option.Answer)
 	switch {
 	case !decidesAlone, utf8.RuneCountInString(option.Label) > longestVerdict, option.To != nil, len(steps) != 1,
 		loaded.hasDetour(t):

@@ -17,7 +17,7 @@ import (
 func TestAnAnswerThatNamesNoStageTakesItsNextStepFromTheGraph(t *testing.T) {
 	t.Parallel()
 	loaded := Loaded{
-		proc: procedure.Procedure{
+		Proc: procedure.Procedure{
 			Graph: &procedure.Graph{
 				Steps: []procedure.GraphStep{
 					{ID: "review", Stages: []string{"review"}},
@@ -39,7 +39,7 @@ func TestAnAnswerThatNamesNoStageTakesItsNextStepFromTheGraph(t *testing.T) {
 	require.Empty(t, loaded.nameConsequence(agree, record.Task{Stage: "review", Sign: procedure.All}),
 		"one of several decides nothing alone")
 
-	loaded.proc.Graph.Edges = append(loaded.proc.Graph.Edges[:1], procedure.GraphEdge{
+	loaded.Proc.Graph.Edges = append(loaded.Proc.Graph.Edges[:1], procedure.GraphEdge{
 		From:      "review",
 		To:        "end",
 		AnyAnswer: true,
@@ -47,7 +47,7 @@ func TestAnAnswerThatNamesNoStageTakesItsNextStepFromTheGraph(t *testing.T) {
 	require.Equal(t, "下一步：通常为发放（街道社区办）。也可能为办件结束（不予发放）。", loaded.describeNextStep(agree, task))
 	require.Empty(t, loaded.nameConsequence(agree, task))
 
-	loaded.proc.Stages = []procedure.Stage{{Name: "pay", Title: "发放"}}
+	loaded.Proc.Stages = []procedure.Stage{{Name: "pay", Title: "发放"}}
 	agree.Then = []string{"pay"}
 	require.Contains(t, loaded.describeNextStep(agree, task), "通常为发放",
 		"a stage that the answer names is no more certain")
@@ -56,7 +56,7 @@ func TestAnAnswerThatNamesNoStageTakesItsNextStepFromTheGraph(t *testing.T) {
 func TestStepsThatMayBeSkippedAreSummedUp(t *testing.T) {
 	t.Parallel()
 	loaded := Loaded{
-		proc: procedure.Procedure{
+		Proc: procedure.Procedure{
 			Graph: &procedure.Graph{
 				Steps: []procedure.GraphStep{
 					{ID: "scheme", Stages: []string{"scheme"}}, {ID: "register", Title: "选民登记", When: "另行编制名单时"},
@@ -73,8 +73,8 @@ func TestStepsThatMayBeSkippedAreSummedUp(t *testing.T) {
 	require.Equal(t, "下一步：视情况先经过选民登记等环节，随后为办结。", said)
 
 	detour := procedure.GraphEdge{From: "scheme", To: "scheme", Label: "人数不足", AnyAnswer: true}
-	loaded.proc.Graph.Steps[0].Title = "方案"
-	loaded.proc.Graph.Edges = append(loaded.proc.Graph.Edges, detour)
+	loaded.Proc.Graph.Steps[0].Title = "方案"
+	loaded.Proc.Graph.Edges = append(loaded.Proc.Graph.Edges, detour)
 	said = loaded.describeNextStep(procedure.Option{Answer: procedure.Agree}, record.Task{Stage: "scheme"})
 	require.Equal(t, "下一步：视情况先经过选民登记等环节，随后为办结。也可能为方案（人数不足）。", said)
 }
@@ -91,7 +91,7 @@ func TestTheEndIsNotPromisedWhileSomethingElseRuns(t *testing.T) {
 	report := procedure.Option{Answer: procedure.Report, Label: "报送"}
 	own := record.Task{ID: "1", Stage: "progress", State: record.TaskOpen}
 	loaded := Loaded{
-		proc: procedure.Procedure{
+		Proc: procedure.Procedure{
 			Graph: &procedure.Graph{
 				Steps: []procedure.GraphStep{
 					{ID: "progress", Stages: []string{"progress"}, Group: "work"},
@@ -107,7 +107,7 @@ func TestTheEndIsNotPromisedWhileSomethingElseRuns(t *testing.T) {
 	require.Equal(t, "下一步：办结。", loaded.describeNextStep(report, own))
 
 	loaded.Tasks = append(loaded.Tasks, record.Task{ID: "2", Stage: "progress", State: record.TaskOpen})
-	loaded.proc.Graph.Steps = append(loaded.proc.Graph.Steps, procedure.GraphStep{
+	loaded.Proc.Graph.Steps = append(loaded.Proc.Graph.Steps, procedure.GraphStep{
 		Kind:  procedure.StepWait,
 		Title: "执行期",
 		Group: "work",
@@ -120,7 +120,7 @@ func TestOnlyTheLastOfSeveralReviewsLeadsOn(t *testing.T) {
 	t.Parallel()
 	agree := procedure.Option{Answer: procedure.Agree, Label: "同意"}
 	loaded := Loaded{
-		proc: procedure.Procedure{
+		Proc: procedure.Procedure{
 			Graph: &procedure.Graph{
 				Steps: []procedure.GraphStep{
 					{ID: "fire", Stages: []string{"fire"}, Group: "joint"},
@@ -146,7 +146,7 @@ func TestTiersAreNamedAsAlternatives(t *testing.T) {
 	t.Parallel()
 	agree := []procedure.Answer{procedure.Agree}
 	loaded := Loaded{
-		proc: procedure.Procedure{
+		Proc: procedure.Procedure{
 			Graph: &procedure.Graph{
 				Steps: []procedure.GraphStep{
 					{ID: "check", Stages: []string{"check"}},
@@ -174,7 +174,7 @@ func TestABranchIsNamedOnlyIfTheCaseCanTakeIt(t *testing.T) {
 	g := graph.New(graph.Step(check), graph.Step(head).When("大额的", isLarge), graph.End())
 
 	hint := func(facts string) string {
-		loaded := Loaded{proc: procedure.Procedure{Stages: []procedure.Stage{check, head}, Graph: g}}
+		loaded := Loaded{Proc: procedure.Procedure{Stages: []procedure.Stage{check, head}, Graph: g}}
 		loaded.branches = newCaseBranches(g, procedure.Filing{Facts: []byte(facts)})
 		return loaded.describeNextStep(agree, record.Task{Stage: check.Name})
 	}
@@ -187,8 +187,8 @@ func TestABranchIsNamedOnlyIfTheCaseCanTakeIt(t *testing.T) {
 
 func TestNextStepsOfADefinitionAreInAClerksWords(t *testing.T) {
 	t.Parallel()
-	loaded := Loaded{proc: procedure.Procedure{ExecutionName: "已准假", Graph: &procedure.Graph{}}}
-	loaded.proc.Definition = "1"
+	loaded := Loaded{Proc: procedure.Procedure{ExecutionName: "已准假", Graph: &procedure.Graph{}}}
+	loaded.Proc.Definition = "1"
 	head := procedure.GraphStep{Kind: procedure.StepTask, Title: "审批", Who: "主任", When: "「起止天数」不少于 2"}
 	require.Equal(t, "下一步：审批（主任）。", loaded.describeFollowing("", "", []procedure.GraphStep{head}))
 	rest := []procedure.GraphStep{{Kind: procedure.StepWait, Title: "假期结束"}, usualEnd()}
@@ -197,7 +197,7 @@ func TestNextStepsOfADefinitionAreInAClerksWords(t *testing.T) {
 
 func TestOnlyAReferralAnnouncesTheRuling(t *testing.T) {
 	t.Parallel()
-	loaded := Loaded{proc: consent.Procedure()}
+	loaded := Loaded{Proc: consent.Procedure()}
 	hint := func(answer procedure.Answer) string {
 		option, _ := consent.Settle.Option(answer)
 		return loaded.describeNextStep(option, record.Task{Stage: consent.Settle.Name})
@@ -208,8 +208,8 @@ func TestOnlyAReferralAnnouncesTheRuling(t *testing.T) {
 
 func TestASupplementIsTheResidentsOwn(t *testing.T) {
 	t.Parallel()
-	loaded := Loaded{proc: flow.Template("lift").Expand().Procedure()}
-	stage, _ := loaded.proc.Stage("screen")
+	loaded := Loaded{Proc: flow.Template("lift").Expand().Procedure()}
+	stage, _ := loaded.Proc.Stage("screen")
 	option, _ := stage.Option(flow.AskSupplement)
 	require.Contains(t, loaded.describeNextStep(option, record.Task{Stage: stage.Name}), "补正（申请人，可由社区主任代办）")
 }
@@ -226,8 +226,8 @@ func TestTheNextStepHasTheTitleThatItHasInThisCase(t *testing.T) {
 		text, err := json.Marshal(facts)
 		require.NoError(t, err)
 
-		loaded := Loaded{proc: admission.Procedure()}
-		loaded.branches = newCaseBranches(loaded.proc.Graph, procedure.Filing{Facts: text})
+		loaded := Loaded{Proc: admission.Procedure()}
+		loaded.branches = newCaseBranches(loaded.Proc.Graph, procedure.Filing{Facts: text})
 		return loaded.describeNextStep(stage.Options[0], record.Task{Stage: stage.Name})
 	}
 

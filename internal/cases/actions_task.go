@@ -25,13 +25,13 @@ func (loaded Loaded) operatorAction(t record.Task, action procedure.Action, next
 			Next:   next,
 		},
 	}
-	return loaded.authorize(o, loaded.actorForTask(t))
+	return loaded.authorize(o, loaded.ActorForTask(t))
 }
 
 func (loaded Loaded) escalateAction(t record.Task) Action {
 	o := loaded.operatorAction(t, procedure.ActEscalate, "下一步：上级收到报告，并可查看本办件。")
 	if h, read := loaded.superiors[t.ID]; read && h.Unit == "" {
-		stage, _ := loaded.proc.Stage(t.Stage)
+		stage, _ := loaded.Proc.Stage(t.Stage)
 		role := cmp.Or(stage.EscalateTo.Role, procedure.GovernmentOffice)
 		return o.withRefusal(procedure.Conflictf("escalate.none",
 			"本区「%s」岗位空缺，无法上报。请在管理员任命后上报。", role.Title()))
@@ -42,10 +42,10 @@ func (loaded Loaded) escalateAction(t record.Task) Action {
 // loadSuperiors returns, by task id, the posts to which open tasks can be escalated. It returns nil unless the
 // user is an operator.
 func (s *Service) loadSuperiors(ctx context.Context, loaded Loaded) (map[string]procedure.Holder, error) {
-	if !loaded.who.Has(procedure.Operator) {
+	if !loaded.Who.Has(procedure.Operator) {
 		return nil, nil
 	}
-	return s.Reader.Superiors(ctx, loaded.proc, record.Desk{Case: loaded.Case, Tasks: loaded.Tasks}, s.Clock.Today())
+	return s.Reader.Superiors(ctx, loaded.Proc, record.Desk{Case: loaded.Case, Tasks: loaded.Tasks}, s.Clock.Today())
 }
 
 func (loaded Loaded) extendAction(t record.Task) Action {
@@ -94,18 +94,18 @@ var reassignHints = map[procedure.Action]string{
 func (loaded Loaded) reassignAction(t record.Task, action procedure.Action, note string) Action {
 	o := Action{ActionView: ActionView{Action: action, Task: t.ID, Label: action.Title(), Needs: Needs{Target: true}}}
 	o.Next = reassignHints[action]
-	if action == procedure.ActTransfer && loaded.who.Has(procedure.Operator) && !loaded.holdsTask(t) {
+	if action == procedure.ActTransfer && loaded.Who.Has(procedure.Operator) && !loaded.HoldsTask(t) {
 		o.Label, o.Next = procedure.Reassign, "下一步：转由对方负责办理，原办理人无需再办理。"
 	}
 	o.Next += note
 	o.Needs.Clerical = action == procedure.ActTransfer && loaded.isClerical(t)
-	return loaded.authorize(o, loaded.actorForTask(t))
+	return loaded.authorize(o, loaded.ActorForTask(t))
 }
 
 func (loaded Loaded) removeSignerAction(t record.Task) Action {
 	o := loaded.authorize(Action{
 		ActionView: ActionView{Action: procedure.ActRemoveSigner, Task: t.ID, Label: procedure.ActRemoveSigner.Title()},
-	}, loaded.actorForTask(t))
+	}, loaded.ActorForTask(t))
 	for _, other := range loaded.Tasks {
 		if o.Allowed && other.Parent == t.ID && other.Unfinished() {
 			o.Needs.Removable = append(o.Needs.Removable, TaskRef{
@@ -126,7 +126,7 @@ func (loaded Loaded) takeBackAction(t record.Task) Action {
 			Next:   "下一步：待办撤回后，由您重新办理。",
 		},
 	}
-	return loaded.authorize(o, loaded.actorForTask(t))
+	return loaded.authorize(o, loaded.ActorForTask(t))
 }
 
 func (loaded Loaded) urgeAction(t record.Task) Action {
@@ -138,7 +138,7 @@ func (loaded Loaded) urgeAction(t record.Task) Action {
 			Next:   "下一步：提醒" + t.Holder.Title() + "，并记录送达情况。",
 		},
 	}
-	return loaded.authorize(o, loaded.actorForTask(t))
+	return loaded.authorize(o, loaded.ActorForTask(t))
 }
 
 // otherTasksToUrge returns the ids of the other open tasks of t's stage whose holders the user may urge now.
@@ -154,5 +154,5 @@ func (loaded Loaded) otherTasksToUrge(t record.Task) (ids []string) {
 func (loaded Loaded) markReadAction(t record.Task) Action {
 	return loaded.authorize(Action{
 		ActionView: ActionView{Action: procedure.ActRead, Task: t.ID, Label: procedure.ActRead.Title()},
-	}, loaded.actorForTask(t))
+	}, loaded.ActorForTask(t))
 }

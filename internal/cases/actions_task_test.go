@@ -21,7 +21,7 @@ func TestWhoElseIsUrgedWithATask(t *testing.T) {
 	rule.gives("decide", "the stage's other task")
 	rule.gives("", "another stage", func(s *sample) { s.other.Stage = "decide" })
 	rule.gives("", "it waits for a signer", func(s *sample) { s.other.State = record.TaskBlocked })
-	rule.gives("", "it was just urged", func(s *sample) { s.other.UrgedAt = &s.now })
+	rule.gives("", "it was just urged", func(s *sample) { s.other.UrgedAt = &s.Now })
 }
 
 func TestOnlyPlainDecisionsAreGivenInBulk(t *testing.T) {
@@ -37,7 +37,7 @@ func TestOnlyPlainDecisionsAreGivenInBulk(t *testing.T) {
 func TestOnlyOperatorsAreOfferedAnExtension(t *testing.T) {
 	t.Parallel()
 	rule := ruleOf(t, func(s *sample) bool {
-		_, err := FindAction(removeOperatorActions(s.TaskActions(*s.task), s.who), procedure.ActExtend,
+		_, err := FindAction(removeOperatorActions(s.TaskActions(*s.task), s.Who), procedure.ActExtend,
 			procedure.NoAnswer)
 		return err == nil
 	})

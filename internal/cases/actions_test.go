@@ -479,9 +479,9 @@ func TestActions(t *testing.T) {
 			}
 
 			loaded := Loaded{
-				who:  test.who,
-				now:  later,
-				proc: casestest.Procedure(),
+				Who:  test.who,
+				Now:  later,
+				Proc: casestest.Procedure(),
 				Case: record.Case{
 					Number:   "n",
 					Kind:     "admission",
@@ -523,7 +523,7 @@ func TestAHelperDoesNotDecide(t *testing.T) {
 	}
 
 	loaded := Loaded{
-		who:   &access.Principal{User: record.User{ID: "li"}},
+		Who:   &access.Principal{User: record.User{ID: "li"}},
 		Case:  record.Case{State: procedure.Running},
 		Tasks: []record.Task{task},
 	}
@@ -544,7 +544,7 @@ func TestNextIsWhoeverStarted(t *testing.T) {
 		procedure.CommunityDirector: "社区主任",
 		"":                          "社区主任",
 	} {
-		loaded := Loaded{proc: consent.Procedure(), Case: record.Case{InitiatorRole: by}}
+		loaded := Loaded{Proc: consent.Procedure(), Case: record.Case{InitiatorRole: by}}
 		require.Equal(t, "下一步：核定清册（"+title+"）。", loaded.describeNextStep(consent.Advice.Options[0], record.Task{}))
 		require.Contains(t, loaded.describeNextStep(consent.Advice.Options[1], record.Task{}), "本办件结束，不再流转")
 		require.Contains(t,

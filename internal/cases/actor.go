@@ -32,11 +32,11 @@ func (loaded Loaded) chooseActor(c procedure.Command) procedure.Actor {
 		}
 		return no == nil || no.Kind != procedure.Forbidden
 	}
-	if (len(loaded.who.Posts) < 2 && first.For == "") || permitted(first) {
+	if (len(loaded.Who.Posts) < 2 && first.For == "") || permitted(first) {
 		return first
 	}
 
-	for _, by := range loaded.who.Actors() {
+	for _, by := range loaded.Who.Actors() {
 		if permitted(by) {
 			return by
 		}
@@ -47,7 +47,7 @@ func (loaded Loaded) chooseActor(c procedure.Command) procedure.Actor {
 
 // contextWithActor returns a context whose principal has the actor's post as the active one.
 func (loaded Loaded) contextWithActor(ctx context.Context, by procedure.Actor) context.Context {
-	return access.NewContext(ctx, loaded.who.Prefer(func(p record.Post) bool {
+	return access.NewContext(ctx, loaded.Who.Prefer(func(p record.Post) bool {
 		return p.Unit == by.Unit && p.Carries(by.Role)
 	}))
 }

@@ -17,7 +17,7 @@ import (
 // loadAmendmentState returns the case with amendState loaded (waits, rule pack figures, units), or unchanged if the
 // case cannot be amended.
 func (s *Service) loadAmendmentState(ctx context.Context, loaded Loaded) (Loaded, error) {
-	amendments := loaded.proc.Amendments()
+	amendments := loaded.Proc.Amendments()
 	if len(amendments) == 0 || !loaded.Case.State.Open() {
 		return loaded, nil
 	}
@@ -30,7 +30,7 @@ func (s *Service) loadAmendmentState(ctx context.Context, loaded Loaded) (Loaded
 		return loaded, err
 	}
 
-	units := loaded.who.Units()
+	units := loaded.Who.Units()
 	if slices.ContainsFunc(amendments, func(s procedure.Stage) bool {
 		return s.Amends.Figure != "" || s.Seat.Where == procedure.AtStreets
 	}) {
@@ -50,7 +50,7 @@ func (s *Service) loadAmendmentState(ctx context.Context, loaded Loaded) (Loaded
 		loaded.amendState.filersStreet = filer.Parent
 	}
 	codes := []string{loaded.Case.Unit}
-	if loaded.proc.Clerks.HoldTasks {
+	if loaded.Proc.Clerks.HoldTasks {
 		codes = append(codes, loaded.clerkUnit.Code)
 	}
 	for _, t := range loaded.Tasks {
@@ -74,7 +74,7 @@ func (s *Service) loadAmendmentState(ctx context.Context, loaded Loaded) (Loaded
 // they decide some amendment.
 func (s *Service) findPresentStreets(ctx context.Context, loaded Loaded) (streets []string, _ error) {
 	isAtStreets := func(seat procedure.Seat) bool { return seat.Where == procedure.AtStreets }
-	if loaded.proc.Definition == "" || !slices.ContainsFunc(loaded.proc.Amendments(), func(s procedure.Stage) bool {
+	if loaded.Proc.Definition == "" || !slices.ContainsFunc(loaded.Proc.Amendments(), func(s procedure.Stage) bool {
 		return isAtStreets(s.Seat) || slices.ContainsFunc(s.Amends.Also, isAtStreets)
 	}) {
 		return nil, nil
@@ -91,7 +91,7 @@ func (s *Service) findPresentStreets(ctx context.Context, loaded Loaded) (street
 	var facts flow.Facts
 	_ = json.Unmarshal(filing.Facts, &facts) // the intake has written them
 
-	units := loaded.who.Units()
+	units := loaded.Who.Units()
 	for _, community := range facts.Communities {
 		for code := range strings.SplitSeq(units[community].Path, "/") {
 			if units[code].Level == procedure.Street {
@@ -142,8 +142,8 @@ func (s *Service) findRuledOutAmendments(ctx context.Context, loaded Loaded) (ma
 	if refuse == nil {
 		return nil, nil
 	}
-	for _, stage := range loaded.proc.Amendments() {
-		refused, err := refuse(ctx, loaded.Case.Number, stage.Name, loaded.now)
+	for _, stage := range loaded.Proc.Amendments() {
+		refused, err := refuse(ctx, loaded.Case.Number, stage.Name, loaded.Now)
 		if err != nil {
 			return nil, err
 		}
@@ -189,7 +189,7 @@ func (w amendmentState) decidingUnits(seat procedure.Seat) []string {
 // amendmentActions returns an action for each amendment of the procedure, refused unless the user holds
 // the deciding post.
 func (loaded Loaded) amendmentActions() (actions []Action) {
-	for _, stage := range loaded.proc.Amendments() {
+	for _, stage := range loaded.Proc.Amendments() {
 		o := Action{
 			ActionView: ActionView{
 				Action: procedure.ActAmend,
@@ -226,7 +226,7 @@ func (loaded Loaded) findAmendmentAction(stage string) (Action, error) {
 	actions := loaded.withSnapshot().amendmentActions()
 	i := slices.IndexFunc(actions, func(o Action) bool { return o.Stage == stage })
 	if i < 0 {
-		return Action{}, procedure.NoAmendment(loaded.proc)
+		return Action{}, procedure.NoAmendment(loaded.Proc)
 	}
 	return actions[i], nil
 }
@@ -234,17 +234,17 @@ func (loaded Loaded) findAmendmentAction(stage string) (Action, error) {
 // amendmentActor returns the actor as which the user opens an amendment: in the deciding post if possible,
 // otherwise in the active one.
 func (loaded Loaded) amendmentActor(name string) procedure.Actor {
-	stage, _ := loaded.proc.Stage(name)
+	stage, _ := loaded.Proc.Stage(name)
 	if by, isFiler := loaded.applicantActor(); isFiler && stage.Seat.Where == procedure.AtFiler {
 		return by
 	}
 
 	for _, seat := range append([]procedure.Seat{stage.Decider(loaded.amendState.figures)}, stage.Amends.Also...) {
 		for _, unit := range loaded.amendState.decidingUnits(seat) {
-			if a, ok := loaded.who.ActorFor(procedure.Holder{Unit: unit, Role: seat.Role}, loaded.Case.Kind); ok {
+			if a, ok := loaded.Who.ActorFor(procedure.Holder{Unit: unit, Role: seat.Role}, loaded.Case.Kind); ok {
 				return a
 			}
-			a, ok := loaded.who.ActorFor(procedure.Holder{Unit: unit, Role: stage.Fallback}, loaded.Case.Kind)
+			a, ok := loaded.Who.ActorFor(procedure.Holder{Unit: unit, Role: stage.Fallback}, loaded.Case.Kind)
 			if ok && stage.Fallback != "" {
 				return a
 			}
@@ -256,7 +256,7 @@ func (loaded Loaded) amendmentActor(name string) procedure.Actor {
 	}
 
 	if stage.Amends.ByAgent {
-		a, ok := loaded.who.ActorFor(procedure.Holder{
+		a, ok := loaded.Who.ActorFor(procedure.Holder{
 			Unit: loaded.Case.Unit,
 			Role: procedure.PurchaseAgent,
 		}, loaded.Case.Kind)
@@ -265,7 +265,7 @@ func (loaded Loaded) amendmentActor(name string) procedure.Actor {
 		}
 	}
 
-	return loaded.who.Actor()
+	return loaded.Who.Actor()
 }
 
 // findOpenTask returns the id of a stage's first unfinished task, or "". It skips the tasks that users have

@@ -33,14 +33,14 @@ func (loaded Loaded) actTime() time.Time {
 	if loaded.happened != nil {
 		return loaded.happened.Time()
 	}
-	return loaded.now
+	return loaded.Now
 }
 
 // earliestDay returns the first day on which the step of an answer may have happened: that of the previous step. It is
 // zero if the answer can have no day but today.
 func (loaded Loaded) earliestDay(t record.Task, option procedure.Option) calendar.Date {
 	day := reachedDay(t)
-	if !loaded.takesEarlierDay(t, option) || !day.Before(calendar.DateOf(loaded.now)) {
+	if !loaded.takesEarlierDay(t, option) || !day.Before(calendar.DateOf(loaded.Now)) {
 		return calendar.Date{}
 	}
 	return day
@@ -48,9 +48,9 @@ func (loaded Loaded) earliestDay(t record.Task, option procedure.Option) calenda
 
 // takesEarlierDay reports whether an answer to t records a step that may have been taken before it is typed.
 func (loaded Loaded) takesEarlierDay(t record.Task, option procedure.Option) bool {
-	stage, _ := loaded.proc.Stage(t.Stage)
+	stage, _ := loaded.Proc.Stage(t.Stage)
 	isReport := t.Set.Period != "" // it is handed in here
-	return loaded.proc.AllowsEarlierDay(stage, option) && isDecidingTask(t) && !isReport
+	return loaded.Proc.AllowsEarlierDay(stage, option) && isDecidingTask(t) && !isReport
 }
 
 // earliestDayOfTask returns the earliestDay of the given answer of t or, with NoAnswer, of any.
@@ -71,7 +71,7 @@ func (loaded Loaded) withEarlierDay(t record.Task, answer procedure.Answer, in *
 	}
 
 	day, err := calendar.ParseDate(in.Day)
-	today := calendar.DateOf(loaded.now)
+	today := calendar.DateOf(loaded.Now)
 	earliest := cmp.Or(loaded.firstDayOfAnswer(t, answer), loaded.earliestDayOfTask(t, answer))
 
 	switch {
@@ -165,7 +165,7 @@ func (s *Service) addEarlierDay(ctx context.Context, loaded Loaded, t record.Tas
 	}
 
 	day := loaded.happened.Day
-	a.Command.Happened = &procedure.Happened{Day: day, Backfilled: meetsPassedDeadline(t, day, loaded.now)}
+	a.Command.Happened = &procedure.Happened{Day: day, Backfilled: meetsPassedDeadline(t, day, loaded.Now)}
 	if b.Happened.isRepeated {
 		return s.addLateReason(ctx, loaded, *b.Happened, false, a)
 	}
@@ -175,7 +175,7 @@ func (s *Service) addEarlierDay(ctx context.Context, loaded Loaded, t record.Tas
 		return err
 	}
 
-	stage, _ := loaded.proc.Stage(t.Stage)
+	stage, _ := loaded.Proc.Stage(t.Stage)
 	isPastLastDay := a.action.Needs.EarlierOnly || (liftsRefusal && a.Command.Happened.Backfilled)
 	needsReason := isPastLastDay && stage.DayField == ""
 	if err := s.addLateReason(ctx, loaded, *b.Happened, needsReason, a); err != nil {
@@ -251,7 +251,7 @@ func (s *Service) addHeldFacts(ctx context.Context, loaded Loaded, t record.Task
 	}
 
 	var facts []json.RawMessage
-	for _, typed := range []time.Time{proposal.At, loaded.now} {
+	for _, typed := range []time.Time{proposal.At, loaded.Now} {
 		who := loaded.filerOfTask(loaded.findTask(pending.Task), pending.By)
 		who.Typed = typed
 		filing, _, err := past.intake.File(ctx, proposal.Fields, who,

@@ -35,8 +35,8 @@ func (s *Service) addRecordedDay(ctx context.Context, loaded Loaded, t record.Ta
 	}
 
 	day := calendar.Later(recorded.DoneOn, earliest)
-	isBackfilled := meetsPassedDeadline(t, day, loaded.now)
-	isDated := isBackfilled || (recorded.AlwaysDated && day.Before(calendar.DateOf(loaded.now)))
+	isBackfilled := meetsPassedDeadline(t, day, loaded.Now)
+	isDated := isBackfilled || (recorded.AlwaysDated && day.Before(calendar.DateOf(loaded.Now)))
 	if !isDated {
 		return nil
 	}

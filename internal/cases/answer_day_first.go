@@ -40,7 +40,7 @@ func (loaded Loaded) daysBeforeTask(t record.Task, option procedure.Option) *Day
 	}
 
 	if loaded.takesForm(t) && option.TakesForm() {
-		stage, _ := loaded.proc.Stage(t.Stage)
+		stage, _ := loaded.Proc.Stage(t.Stage)
 		days.DayField = stage.DayField
 	}
 	return &days
@@ -60,7 +60,7 @@ func (loaded Loaded) firstDayOfAnswer(t record.Task, answer procedure.Answer) ca
 
 // firstDayOfStep returns the first day on which the step of t can have been taken.
 func (loaded Loaded) firstDayOfStep(t record.Task) calendar.Date {
-	if stage, _ := loaded.proc.Stage(t.Stage); stage.HearsOthers() {
+	if stage, _ := loaded.Proc.Stage(t.Stage); stage.HearsOthers() {
 		return reachedDay(t)
 	}
 
@@ -98,7 +98,7 @@ func (loaded Loaded) findPreviousTask(t record.Task) (record.Task, bool) {
 
 // isOnlyClicked reports whether t was answered as clerical work that decides nothing, and without a day of its own.
 func (loaded Loaded) isOnlyClicked(t record.Task) bool {
-	stage, _ := loaded.proc.Stage(t.Stage)
+	stage, _ := loaded.Proc.Stage(t.Stage)
 	clerical := []procedure.Answer{
 		procedure.Submit, procedure.Publish, procedure.CarriedOut, procedure.Paid, procedure.Received,
 	}

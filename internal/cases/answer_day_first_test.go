@@ -12,18 +12,18 @@ import (
 // paymentAfterPublication makes the open task a payment that has opened today, on the 15th, when a clerk published a
 // decision. The decision was entered today too, and made on the 9th. s.other is the publication.
 func paymentAfterPublication(s *sample) {
-	s.proc.Stages = append(s.proc.Stages, procedure.Stage{Name: "publish", Sign: procedure.Single})
-	s.stage = &s.proc.Stages[0]
+	s.Proc.Stages = append(s.Proc.Stages, procedure.Stage{Name: "publish", Sign: procedure.Single})
+	s.stage = &s.Proc.Stages[0]
 
 	payment := *s.task
-	payment.OpenedAt = s.now
+	payment.OpenedAt = s.Now
 	decision := record.Task{
 		ID:         "decide",
 		Stage:      "decide",
 		State:      record.TaskDone,
 		Answer:     procedure.Agree,
 		OpenedAt:   inOctober(5).Start(),
-		ClosedAt:   new(s.now),
+		ClosedAt:   new(s.Now),
 		HappenedOn: inOctober(9),
 	}
 	publication := record.Task{
@@ -31,8 +31,8 @@ func paymentAfterPublication(s *sample) {
 		Stage:    "publish",
 		State:    record.TaskDone,
 		Answer:   procedure.Publish,
-		OpenedAt: s.now,
-		ClosedAt: new(s.now),
+		OpenedAt: s.Now,
+		ClosedAt: new(s.Now),
 		Reached:  inOctober(9),
 	}
 
@@ -54,12 +54,12 @@ func TestHowFarBeforeItsTaskAStepMayBeDated(t *testing.T) {
 	rule.gives(inOctober(9), "from a branch", func(s *sample) { s.other.Lane, s.task.Lane = "1", "1.2" })
 	rule.gives(none, "not into a branch", func(s *sample) { s.other.Lane, s.task.Lane = "1.2", "1" })
 	rule.gives(none, "not over an approval", func(s *sample) { s.other.Answer = procedure.Agree })
-	rule.gives(none, "not over a wait", func(s *sample) { s.other.ClosedAt = new(s.now.Add(-48 * time.Hour)) })
-	rule.gives(none, "not over a hearing", func(s *sample) { s.proc.Stages[2].Silence = procedure.Noted })
-	rule.gives(none, "not over a day in a form", func(s *sample) { s.proc.Stages[2].DayField = "signed_on" })
+	rule.gives(none, "not over a wait", func(s *sample) { s.other.ClosedAt = new(s.Now.Add(-48 * time.Hour)) })
+	rule.gives(none, "not over a hearing", func(s *sample) { s.Proc.Stages[2].Silence = procedure.Noted })
+	rule.gives(none, "not over a day in a form", func(s *sample) { s.Proc.Stages[2].DayField = "signed_on" })
 	rule.gives(none, "not over a stated day", func(s *sample) { s.other.HappenedOn = inOctober(14) })
 	rule.gives(none, "not over a new application", func(s *sample) {
-		s.proc.Stages[2].Writes = []string{procedure.Application}
+		s.Proc.Stages[2].Writes = []string{procedure.Application}
 	})
 	rule.gives(none, "not before the workflow's first day", func(s *sample) { s.task.Reached = inOctober(14) })
 	rule.gives(none, "not for a step that is done here", func(s *sample) { s.stage.NoEarlierDay = true })

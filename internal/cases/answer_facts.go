@@ -20,8 +20,8 @@ import (
 func (s *Service) findBrokenRules(
 	ctx context.Context, loaded Loaded, intake procedure.Intake, t record.Task, before, after json.RawMessage,
 ) ([]procedure.Finding, error) {
-	stage, _ := loaded.proc.Stage(t.Stage)
-	changed := intake.StepRules.ChangedFacts(loaded.proc, stage, before, after)
+	stage, _ := loaded.Proc.Stage(t.Stage)
+	changed := intake.StepRules.ChangedFacts(loaded.Proc, stage, before, after)
 	if len(changed) == 0 {
 		return nil, nil
 	}
@@ -31,7 +31,7 @@ func (s *Service) findBrokenRules(
 		return nil, err
 	}
 
-	before, after = past.form, loaded.proc.WithFocusedValues(t.Stage, t.Set, past.form, after, changed)
+	before, after = past.form, loaded.Proc.WithFocusedValues(t.Stage, t.Set, past.form, after, changed)
 	a := assessment{Service: s, casePast: past}
 	var broken []procedure.Finding
 	for _, e := range past.entriesWithRules(t.Stage) {
@@ -57,7 +57,7 @@ func (s *Service) findBrokenRules(
 func (p casePast) entriesWithRules(current string) (entries []entry) {
 	seen := []string{current}
 	for _, e := range slices.Backward(p.entries[1:]) {
-		stage, known := p.proc.Stage(e.task.Stage)
+		stage, known := p.Proc.Stage(e.task.Stage)
 		if known && stage.HasRulesForFacts() && !slices.Contains(seen, stage.Name) {
 			entries, seen = append(entries, e), append(seen, stage.Name)
 		}
@@ -84,7 +84,7 @@ func (a *assessment) recheckEntry(
 	if err != nil || len(then) == 0 {
 		return nil, err
 	}
-	today, err := a.findNewBlocks(ctx, a.now)
+	today, err := a.findNewBlocks(ctx, a.Now)
 	return slices.DeleteFunc(today, func(f procedure.Finding) bool { return !hasBlockLike(then, f) }), err
 }
 

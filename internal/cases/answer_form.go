@@ -29,7 +29,7 @@ func (s *Service) CheckTaskForm(
 	t := checked.task
 	form = checked.form
 	if prefill := childPrefill(t); prefill != nil {
-		child, check, err := s.checkChildForm(access.NewContext(ctx, loaded.who), t, loaded.actorForTask(t), form)
+		child, check, err := s.checkChildForm(access.NewContext(ctx, loaded.Who), t, loaded.ActorForTask(t), form)
 		loaded.reading(ctx).noteTaken(*prefill, child)
 		return &check, err
 	}
@@ -44,7 +44,7 @@ func (s *Service) CheckTaskForm(
 	if err != nil {
 		return nil, err
 	}
-	c.check.Findings = dropOthersWarnings(c.check.Findings, loaded.proc, t.Stage, s.Intakes[t.Kind].WarnsOnly)
+	c.check.Findings = dropOthersWarnings(c.check.Findings, loaded.Proc, t.Stage, s.Intakes[t.Kind].WarnsOnly)
 
 	aboutClerks, err := s.describeClerksOfAnswer(ctx, loaded, t, c.form)
 	if err != nil {
@@ -56,8 +56,8 @@ func (s *Service) CheckTaskForm(
 	}
 	c.check.Findings = append(c.check.Findings, slices.Concat(aboutClerks, lapsing)...)
 
-	stage, _ := loaded.proc.Stage(t.Stage)
-	isMoney := func(field string) bool { return slices.Contains(loaded.proc.TypedMoney(), field) }
+	stage, _ := loaded.Proc.Stage(t.Stage)
+	isMoney := func(field string) bool { return slices.Contains(loaded.Proc.TypedMoney(), field) }
 	if slices.ContainsFunc(slices.Concat(stage.Asks, stage.Writes), isMoney) {
 		// the payer enters the amount or the payee himself
 		payment, err := s.describePayment(ctx, loaded, t.Stage, t.Set, c.form)
@@ -79,7 +79,7 @@ type checkedTask struct {
 // loadTaskForCheck loads a task for its holder, or for an assistant in the holder's name. An assistant's form gets back
 // the fields that are hidden from him.
 func (s *Service) loadTaskForCheck(ctx context.Context, task string, form json.RawMessage) (checkedTask, error) {
-	loaded, t, err := s.loadTask(ctx, task)
+	loaded, t, err := s.LoadTask(ctx, task)
 	if err != nil {
 		return checkedTask{}, err
 	}
@@ -89,7 +89,7 @@ func (s *Service) loadTaskForCheck(ctx context.Context, task string, form json.R
 		if form, hidden, err = s.restoreHiddenFields(ctx, loaded, t, form); err != nil {
 			return checkedTask{}, err
 		}
-		loaded.who = signer
+		loaded.Who = signer
 	}
 
 	if no := loaded.requireHolder(t); no != nil {
@@ -102,15 +102,15 @@ var errUnexpectedForm = procedure.Invalidf("form.unexpected", "仅申请单位�
 
 // takesForm reports whether the holder of a task answers it by filling in or editing the case's form.
 func (loaded Loaded) takesForm(t record.Task) bool {
-	stage, _ := loaded.proc.Stage(t.Stage)
+	stage, _ := loaded.Proc.Stage(t.Stage)
 	return stage.EditsForm && isDecidingTask(t)
 }
 
 // requestsSupplement reports whether an answer sends the form to another seat for a supplement (补正).
 func (loaded Loaded) requestsSupplement(t record.Task, o procedure.Option) bool {
-	here, _ := loaded.proc.Stage(t.Stage)
+	here, _ := loaded.Proc.Stage(t.Stage)
 	return isDecidingTask(t) && o.Opinion && slices.ContainsFunc(o.Then, func(name string) bool {
-		stage, _ := loaded.proc.Stage(name)
+		stage, _ := loaded.Proc.Stage(name)
 		return stage.EditsForm && !stage.Revises() && !stage.Decides && stage.Seat != here.Seat
 	})
 }
@@ -127,7 +127,7 @@ func (s *Service) loadFilingView(ctx context.Context, loaded Loaded) (FilingView
 	if i := slices.IndexFunc(loaded.Tasks, loaded.canFillForm); i >= 0 {
 		stage = loaded.Tasks[i].Stage
 	}
-	layout, err := loaded.proc.Layout(stage)
+	layout, err := loaded.Proc.Layout(stage)
 	if err != nil {
 		return FilingView{}, err
 	}
@@ -136,11 +136,11 @@ func (s *Service) loadFilingView(ctx context.Context, loaded Loaded) (FilingView
 	if err != nil {
 		return FilingView{}, err
 	}
-	attached, err := s.loadAttachments(ctx, filing.Attachments)
+	attached, err := s.LoadAttachments(ctx, filing.Attachments)
 
 	return FilingView{
 		Form:        filing.Form,
-		Schema:      loaded.proc.Schema,
+		Schema:      loaded.Proc.Schema,
 		UI:          layout,
 		FormHash:    filing.FormHash,
 		Attachments: attached,
@@ -151,7 +151,7 @@ func (s *Service) loadFilingView(ctx context.Context, loaded Loaded) (FilingView
 
 // canFillForm reports whether a task is open, takes a form and is held by the user.
 func (loaded Loaded) canFillForm(t record.Task) bool {
-	return t.Unfinished() && loaded.takesForm(t) && loaded.holdsTask(t)
+	return t.Unfinished() && loaded.takesForm(t) && loaded.HoldsTask(t)
 }
 
 // answerForm is the form of a case as an answer would leave it.
@@ -165,15 +165,15 @@ type answerForm struct {
 // applyAnswerForm applies the form of an answer to the stored one. Hidden fields keep their stored values, so the user
 // neither clears them by omitting them, nor learns from a refusal whether a guess was right.
 func (loaded Loaded) applyAnswerForm(t record.Task, stored, sent json.RawMessage) (procedure.Written, error) {
-	current, sent := loaded.proc.Focus(t.Stage, t.Set, stored, sent)
-	hidden, err := loaded.hiddenFields()
+	current, sent := loaded.Proc.Focus(t.Stage, t.Set, stored, sent)
+	hidden, err := loaded.HiddenFields()
 	if err != nil {
 		return procedure.Written{}, err
 	}
 	if sent, err = copyFields(current, sent, hidden); err != nil {
 		return procedure.Written{}, err
 	}
-	return loaded.proc.Write(t.Stage, current, restoreNames(current, sent, loaded.withheld.Names))
+	return loaded.Proc.Write(t.Stage, current, restoreNames(current, sent, loaded.withheld.Names))
 }
 
 // formEditing is what every check of a task's form starts from.
@@ -225,14 +225,14 @@ func (s *Service) validateEdit(ctx context.Context, editing formEditing, sent js
 		return answerForm{}, err
 	}
 
-	if isResent := s.extension(loaded.proc).IsResent; isResent != nil {
+	if isResent := s.ExtensionOf(loaded.Proc).IsResent; isResent != nil {
 		reached := slicex.Map(loaded.Tasks, func(t record.Task) string { return t.Stage })
 		written.Refused = slices.DeleteFunc(written.Refused, func(f procedure.Finding) bool {
-			return isResent(loaded.proc.Kind, f, reached, stored, sent)
+			return isResent(loaded.Proc.Kind, f, reached, stored, sent)
 		})
 	}
 
-	if complete := s.extension(loaded.proc).Complete; complete != nil {
+	if complete := s.ExtensionOf(loaded.Proc).Complete; complete != nil {
 		var found []procedure.Finding
 		if written.Form, found, err = complete(ctx, loaded.Case, task, written.Form); err != nil {
 			return answerForm{}, err
@@ -250,13 +250,13 @@ func (s *Service) validateEdit(ctx context.Context, editing formEditing, sent js
 		return answerForm{}, err
 	}
 
-	stage, _ := loaded.proc.Stage(task.Stage)
+	stage, _ := loaded.Proc.Stage(task.Stage)
 	unchanged := !written.Changed && len(stage.Asks) == 0 && !stage.Recomputes
 	if unchanged && len(written.Refused) == 0 && stage.Amends != nil && len(stage.Writes) > 0 {
 		c.check.Findings = append(c.check.Findings, procedure.Finding{
 			Level:   procedure.Block,
 			Code:    "amend.unchanged",
-			Field:   loaded.proc.Writable(stage.Name)[0],
+			Field:   loaded.Proc.Writable(stage.Name)[0],
 			Message: "尚未更改任何内容。无需变更的，请选择不再变更。",
 		})
 	}
@@ -270,7 +270,7 @@ func (s *Service) validateEdit(ctx context.Context, editing formEditing, sent js
 		return answerForm{}, err
 	}
 
-	focused, _ := loaded.proc.Focus(task.Stage, task.Set, stored, stored)
+	focused, _ := loaded.Proc.Focus(task.Stage, task.Set, stored, stored)
 	broken, err := s.findBrokenRules(ctx, loaded, intake, task, focused, c.form)
 	if err != nil || len(broken) > 0 {
 		c.check.Findings, c.check.OK = append(c.check.Findings, broken...), false
@@ -278,7 +278,7 @@ func (s *Service) validateEdit(ctx context.Context, editing formEditing, sent js
 	}
 
 	if rewritesApplication(stage) {
-		c.warnings = warningsToStore(loaded.proc, c.check.Findings)
+		c.warnings = warningsToStore(loaded.Proc, c.check.Findings)
 	}
 	c.amended = &procedure.Amended{Base: loaded.Case.Seq, Filled: written.Filled}
 	return c, nil
@@ -286,7 +286,7 @@ func (s *Service) validateEdit(ctx context.Context, editing formEditing, sent js
 
 // completeAmendment adds the title and the facts that follow from a valid change of the form.
 func (e formEditing) completeAmendment(ctx context.Context, c answerForm) (answerForm, error) {
-	proc := e.loaded.proc
+	proc := e.loaded.Proc
 	renewed, title, err := e.intake.File(ctx, c.form, e.loaded.formFiler(e.task), e.loaded.actTime())
 	c.amended.Title = title
 	c.amended.Urgency = renewed.Urgency
@@ -328,17 +328,17 @@ func withDerivedFields(form json.RawMessage, derived map[string]any) (json.RawMe
 // formFiler returns the filer in whose name a form is edited: the unit that filed the case, even if
 // another holds the task.
 func (loaded Loaded) formFiler(t record.Task) procedure.Filer {
-	by, _ := loaded.who.ActorFor(t.Holder, loaded.Case.Kind)
+	by, _ := loaded.Who.ActorFor(t.Holder, loaded.Case.Kind)
 	who := loaded.filerOfTask(t, by)
 	if loaded.happened != nil {
-		who.Typed = loaded.now
+		who.Typed = loaded.Now
 	}
 	return who
 }
 
 // filerOfTask is formFiler for the answer of by.
 func (loaded Loaded) filerOfTask(t record.Task, by procedure.Actor) procedure.Filer {
-	stage, _ := loaded.proc.Stage(t.Stage)
+	stage, _ := loaded.Proc.Stage(t.Stage)
 	by.Unit, by.Role = loaded.Case.Unit, stage.Seat.Role
 	return procedure.Filer{
 		Actor:     by,
@@ -380,7 +380,7 @@ func (s *Service) checkAnswerForm(
 	ctx context.Context, loaded Loaded, t record.Task, o Action, form json.RawMessage,
 ) (_ answerForm, err error) {
 	isAbsent := len(form) == 0 || bytes.Equal(form, []byte("null"))
-	stage, _ := loaded.proc.Stage(t.Stage)
+	stage, _ := loaded.Proc.Stage(t.Stage)
 	declared, _ := stage.Option(o.Answer)
 	fillsFields := len(stage.Asks) > 0 || stage.Recomputes || len(stage.Adopts) > 0 || declared.NeedsChange ||
 		(stage.Amends != nil && len(stage.Writes) > 0)
@@ -424,8 +424,8 @@ func (s *Service) loadUntouchedForm(ctx context.Context, loaded Loaded, t record
 		return nil, err
 	}
 
-	form, _ := loaded.proc.Focus(t.Stage, t.Set, stored, stored)
-	if stage, _ := loaded.proc.Stage(t.Stage); stage.Anew {
+	form, _ := loaded.Proc.Focus(t.Stage, t.Set, stored, stored)
+	if stage, _ := loaded.Proc.Stage(t.Stage); stage.Anew {
 		return copyFields(json.RawMessage("{}"), form, stage.Asks)
 	}
 	return form, nil
@@ -437,9 +437,9 @@ func (s *Service) loadUntouchedForm(ctx context.Context, loaded Loaded, t record
 func (s *Service) limitPlainConsent(
 	ctx context.Context, loaded Loaded, t record.Task, o Action, sent json.RawMessage,
 ) (json.RawMessage, error) {
-	stage, _ := loaded.proc.Stage(t.Stage)
+	stage, _ := loaded.Proc.Stage(t.Stage)
 	var fields map[string]json.RawMessage
-	if !stage.Decides || o.Answer != procedure.Agree || loaded.proc.Definition != "" ||
+	if !stage.Decides || o.Answer != procedure.Agree || loaded.Proc.Definition != "" ||
 		json.Unmarshal(sent, &fields) != nil {
 		return sent, nil
 	}
@@ -471,7 +471,7 @@ func (s *Service) limitPlainConsent(
 // and returns it, so that one cause always gets the same message. It returns nil if there is none, or if the stage's
 // Decides is false.
 func (loaded Loaded) refusalMatchingFinding(t record.Task, check procedure.Check) error {
-	if stage, _ := loaded.proc.Stage(t.Stage); !stage.Decides {
+	if stage, _ := loaded.Proc.Stage(t.Stage); !stage.Decides {
 		return nil
 	}
 	for _, other := range loaded.TaskActions(t) {
@@ -490,9 +490,9 @@ func (loaded Loaded) refusalMatchingFinding(t record.Task, check procedure.Check
 func (s *Service) checkStoredForm(
 	ctx context.Context, loaded Loaded, t record.Task, o Action,
 ) ([]procedure.Finding, error) {
-	stage, _ := loaded.proc.Stage(t.Stage)
+	stage, _ := loaded.Proc.Stage(t.Stage)
 	if !o.Needs.Form || len(stage.Writes) == 0 || slices.Contains(stage.Writes, procedure.Application) ||
-		loaded.proc.Definition != "" {
+		loaded.Proc.Definition != "" {
 		return nil, nil
 	}
 

@@ -123,15 +123,15 @@ func TestWhichAnswersAskAnotherPostForASupplement(t *testing.T) {
 	t.Parallel()
 	rule := ruleOf(t, func(s *sample) bool {
 		return s.requestsSupplement(*s.task, s.task.Options[1])
-	}, func(s *sample) { s.task.Options[1].Then, s.proc.Stages[1].EditsForm = []string{"decide"}, true })
+	}, func(s *sample) { s.task.Options[1].Then, s.Proc.Stages[1].EditsForm = []string{"decide"}, true })
 
 	rule.gives(true, "an opinion that leads to another post's form")
 	rule.gives(false, "that of an added signer", taskOfSigner)
 	rule.gives(false, "an answer without an opinion", func(s *sample) { s.task.Options[1].Opinion = false })
-	rule.gives(false, "the next stage has no form", func(s *sample) { s.proc.Stages[1].EditsForm = false })
-	rule.gives(false, "it decides", func(s *sample) { s.proc.Stages[1].Decides = true })
-	rule.gives(false, "it revises", func(s *sample) { s.proc.Stages[1].Options[0].Revises = true })
-	rule.gives(false, "it is the same post's", func(s *sample) { s.proc.Stages[1].Seat = s.stage.Seat })
+	rule.gives(false, "the next stage has no form", func(s *sample) { s.Proc.Stages[1].EditsForm = false })
+	rule.gives(false, "it decides", func(s *sample) { s.Proc.Stages[1].Decides = true })
+	rule.gives(false, "it revises", func(s *sample) { s.Proc.Stages[1].Options[0].Revises = true })
+	rule.gives(false, "it is the same post's", func(s *sample) { s.Proc.Stages[1].Seat = s.stage.Seat })
 }
 
 func TestWhoFillsInTheFormOfATask(t *testing.T) {
@@ -225,7 +225,7 @@ func TestAFormIsCheckedInTheNameOfTheUnitThatFiledIt(t *testing.T) {
 
 	assert.Equal(t, []string{"li", "bureau"}, []string{filer.Actor.User, filer.Actor.Unit})
 	assert.Zero(t, filer.Typed)
-	assert.Equal(t, s.now, s.formFiler(*s.task).Typed, "an answer with an earlier day says when it was typed")
+	assert.Equal(t, s.Now, s.formFiler(*s.task).Typed, "an answer with an earlier day says when it was typed")
 }
 
 // intakeFinds replaces the checks of the intake.

@@ -23,7 +23,7 @@ func (s *Service) PrepareResidentSupplement(
 	if err != nil {
 		return record.Command{}, err
 	}
-	loaded.who = access.From(ctx)
+	loaded.Who = access.From(ctx)
 	c, err := s.checkEditedForm(ctx, loaded, t, form)
 	if err == nil && !c.check.OK {
 		err = blockedFilingError(c.check)
@@ -47,7 +47,7 @@ func (s *Service) SendAsResident(ctx context.Context, c record.Command) error {
 // the whole application, so only the post that filed the case may; if that post is vacant, a post that handles the case
 // and reads every field may. Officials cannot replace the code of a resident who filed online.
 func (s *Service) MayIssueSlip(ctx context.Context, loaded Loaded) error {
-	if !loaded.proc.Public || loaded.Case.InitiatorRole == procedure.Resident || loaded.Case.Initiator == "" {
+	if !loaded.Proc.Public || loaded.Case.InitiatorRole == procedure.Resident || loaded.Case.Initiator == "" {
 		return procedure.Conflictf("slip.none", "仅代居民登记的办件可生成查询单。")
 	}
 
@@ -77,7 +77,7 @@ func (s *Service) canStandInForFiler(ctx context.Context, loaded Loaded) (bool, 
 		return false, nil
 	}
 
-	hidden, err := loaded.hiddenFields()
+	hidden, err := loaded.HiddenFields()
 	if err != nil || len(hidden) > 0 {
 		return false, err
 	}

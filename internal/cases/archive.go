@@ -68,13 +68,13 @@ func CasePage(number, query string) string { return "/cases/" + url.PathEscape(n
 // generated documents, its module's files (such as offers and the contract), and the attachments of its child
 // cases. It omits empty sections.
 func (s *Service) Archive(ctx context.Context, number string) ([]ArchivePart, error) {
-	loaded, err := s.loadForReading(ctx, number)
+	loaded, err := s.LoadForReading(ctx, number)
 	if err != nil {
 		return nil, err
 	}
 
 	var list Archive
-	for _, segment := range loaded.proc.Segments() { // in the order of the procedure, whatever comes in first
+	for _, segment := range loaded.Proc.Segments() { // in the order of the procedure, whatever comes in first
 		list = append(list, ArchivePart{Title: segment})
 	}
 
@@ -92,7 +92,7 @@ func (s *Service) Archive(ctx context.Context, number string) ([]ArchivePart, er
 // archiveCase adds a case's application form, attachments and notices to the archive.
 func (s *Service) archiveCase(ctx context.Context, loaded Loaded, list *Archive) error {
 	first := "申请"
-	if segments := loaded.proc.Segments(); len(segments) > 0 {
+	if segments := loaded.Proc.Segments(); len(segments) > 0 {
 		first = segments[0]
 	}
 
@@ -117,7 +117,7 @@ func (s *Service) archiveCase(ctx context.Context, loaded Loaded, list *Archive)
 			At:   n.From,
 			Link: "/notices/" + url.PathEscape(n.ID),
 			Content: func(context.Context) ([]byte, error) {
-				text := s.displayedNotice(loaded.proc, n).NotedText()
+				text := s.displayedNotice(loaded.Proc, n).NotedText()
 				return []byte(n.Title + n.TitleMark() + "\n\n" + text + "\n"), nil
 			},
 		})
@@ -136,17 +136,17 @@ func (s *Service) archiveAttachments(
 		return err
 	}
 
-	hidden, err := loaded.hiddenFields()
+	hidden, err := loaded.HiddenFields()
 	if err != nil {
 		return err
 	}
-	units := loaded.who.Units()
+	units := loaded.Who.Units()
 	files, err := s.filterEventAttachments(ctx, loaded, events, hidden)
 	if err != nil {
 		return err
 	}
 
-	private, err := loaded.proc.Hidden(nil)
+	private, err := loaded.Proc.Hidden(nil)
 	if err != nil {
 		return err
 	}
@@ -163,7 +163,7 @@ func (s *Service) archiveAttachments(
 			}
 		}
 
-		stage, _ := loaded.proc.Stage(p.Stage)
+		stage, _ := loaded.Proc.Stage(p.Stage)
 		text, _ := units.Sentence(e)
 		for _, f := range pickAttachments(files, e.Files...) {
 			paper := s.newArchiveFile(loaded, f)
@@ -171,7 +171,7 @@ func (s *Service) archiveAttachments(
 			paper.At, paper.By = e.At, e.Actor
 			paper.Private = isAttachmentHidden(f, loaded.withheldEventFiles(e, private), private)
 			if f.Field != "" { // the name of its file may be that of a person
-				paper.Label = fieldTitle(loaded.proc, f.Field)
+				paper.Label = fieldTitle(loaded.Proc, f.Field)
 				paper.What = "「" + paper.Label + "」" + text
 			}
 			list.Add(part(stage), paper)
@@ -204,7 +204,7 @@ func (s *Service) newArchiveFile(loaded Loaded, f record.Attachment) ArchiveFile
 
 // archiveModuleFiles adds the files that the procedure's extension contributes to the archive.
 func (s *Service) archiveModuleFiles(ctx context.Context, loaded Loaded, list *Archive) error {
-	if add := s.extension(loaded.proc).Archive; add != nil {
+	if add := s.ExtensionOf(loaded.Proc).Archive; add != nil {
 		return add(ctx, loaded.Case, list)
 	}
 	return nil
@@ -212,17 +212,17 @@ func (s *Service) archiveModuleFiles(ctx context.Context, loaded Loaded, list *A
 
 // archiveChildCases adds a section for each child case that the user sees, with a link to it and its attachments.
 func (s *Service) archiveChildCases(ctx context.Context, loaded Loaded, list *Archive) error {
-	family, err := s.LoadFamily(ctx, loaded.who.Scope, loaded.Case.Number)
+	family, err := s.LoadFamily(ctx, loaded.Who.Scope, loaded.Case.Number)
 	if err != nil || family == nil {
 		return err
 	}
 
 	for _, c := range family.Children {
-		of, err := s.loadForReading(ctx, c.Number)
+		of, err := s.LoadForReading(ctx, c.Number)
 		if err != nil {
 			return err
 		}
-		private, err := of.proc.Private()
+		private, err := of.Proc.Private()
 		if err != nil {
 			return err
 		}

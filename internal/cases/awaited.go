@@ -283,7 +283,7 @@ func (s *Service) explainNobody(
 func (s *Service) offerUrging(a *Awaited, who *access.Principal, t notify.RemindedTask) {
 	loaded := s.loadedFromTask(who, t.Task)
 	loaded.Case = t.Case
-	if t.Optional || a.Nobody != "" || t.Holder.Role == procedure.Service || loaded.holdsTask(t.Task) {
+	if t.Optional || a.Nobody != "" || t.Holder.Role == procedure.Service || loaded.HoldsTask(t.Task) {
 		return
 	}
 

@@ -30,7 +30,7 @@ func (loaded Loaded) describeAwaiting(waits []record.Wait) Awaiting {
 	a := Awaiting{Tasks: slicex.Map(tasks, func(t record.Task) string { return t.ID })}
 
 	isPaused := slices.ContainsFunc(loaded.deadlines, func(d record.Deadline) bool { return d.State == "paused" })
-	if isPaused || !loaded.Case.State.Open() || loaded.Case.WithdrawnAt != nil || loaded.proc.AtOnce {
+	if isPaused || !loaded.Case.State.Open() || loaded.Case.WithdrawnAt != nil || loaded.Proc.AtOnce {
 		return a
 	}
 
@@ -39,11 +39,11 @@ func (loaded Loaded) describeAwaiting(waits []record.Wait) Awaiting {
 		return w.AwaitedParty != "" && w.AwaitedParty != procedure.Time
 	})
 	if len(ofParties) > 0 {
-		said = procedure.Situation{Now: loaded.now, State: procedure.Running, Waits: ofParties}.Say()
+		said = procedure.Situation{Now: loaded.Now, State: procedure.Running, Waits: ofParties}.Say()
 		said.Text = strings.Replace(said.Text, "当前等待", "同时等待", 1)
 	}
 
-	said = loaded.withClerkNote(loaded.withLapseNote(withWaitNotes(said, loaded.proc, waits), loaded.now))
+	said = loaded.withClerkNote(loaded.withLapseNote(withWaitNotes(said, loaded.Proc, waits), loaded.Now))
 	a.IsWhole, a.Remarks = true, said.Text
 	return a
 }
@@ -56,7 +56,7 @@ func (loaded Loaded) rankAwaited(t record.Task) int {
 		return 3
 	case t.Card == procedure.CardRed, t.Holder.Role == procedure.Service:
 		return 0
-	case loaded.holdsTask(t):
+	case loaded.HoldsTask(t):
 		return 1
 	}
 	return 2

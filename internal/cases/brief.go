@@ -31,7 +31,7 @@ func (s *Service) Summarize(ctx context.Context, number string) (*Summary, error
 		return nil, err
 	}
 
-	loaded, err := s.loadForReading(ctx, number)
+	loaded, err := s.LoadForReading(ctx, number)
 	if err != nil {
 		return nil, err
 	}
@@ -104,7 +104,7 @@ func (s *Service) addBriefs(ctx context.Context, current Loaded, d *CaseDetail, 
 		}
 
 		key := work{stage: t.Stage}
-		stage, _ := current.proc.Stage(t.Stage)
+		stage, _ := current.Proc.Stage(t.Stage)
 		if stage.CanPay() {
 			key.set = t.Set
 		}
@@ -116,11 +116,11 @@ func (s *Service) addBriefs(ctx context.Context, current Loaded, d *CaseDetail, 
 			briefs[key] = brief
 		}
 		seen := current.lastAnswerOf(t.Holder)
-		if !current.proc.NamesShownFields() {
+		if !current.Proc.NamesShownFields() {
 			brief.Fields = current.listUnseenFields(d.Filing, seen)
 		}
 		warnings := listWarnings(d, t.Task, stage, s.Intakes[current.Case.Kind].WarnsOnly)
-		ofMoney := listMoneyWarnings(current.proc, t.Task, d.Warnings, d.Filing.Warnings)
+		ofMoney := listMoneyWarnings(current.Proc, t.Task, d.Warnings, d.Filing.Warnings)
 		warnings = record.AppendOnce(warnings, ofMoney...)
 		aboutClerks, err := s.explainMoveFromClerk(ctx, current, t.Task)
 		if err != nil {
@@ -187,7 +187,7 @@ func (s *Service) loadBrief(
 	b.Findings = append(b.Findings, payment...)
 	b.Fields = intake.ApprovalForm
 	if stage != "" {
-		declared, _ := loaded.proc.Stage(stage)
+		declared, _ := loaded.Proc.Stage(stage)
 		b.Fields = declared.Shows
 	}
 
@@ -197,7 +197,7 @@ func (s *Service) loadBrief(
 	}
 
 	b.Findings = append(b.Findings, outdated...)
-	if complete := s.extension(loaded.proc).Brief; complete != nil {
+	if complete := s.ExtensionOf(loaded.Proc).Brief; complete != nil {
 		err = complete(ctx, loaded.Case, stage, &b)
 	}
 	return b, err
@@ -236,7 +236,7 @@ func (loaded Loaded) listUnseenFields(filing FilingView, seen int64) []string {
 		}
 	}
 
-	fields := loaded.proc.Writable("")
+	fields := loaded.Proc.Writable("")
 	for field, value := range now {
 		if !procedure.IsSameJSON(was[field], value) {
 			fields = record.AppendOnce(fields, field)

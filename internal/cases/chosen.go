@@ -75,7 +75,7 @@ func (s *Service) postTitle(ctx context.Context, unit record.Unit, role procedur
 
 // concernedCommunities returns the communities that the case's form names, or else the unit that filed the case.
 func (s *Service) concernedCommunities(ctx context.Context, loaded Loaded) ([]string, error) {
-	intake, err := s.IntakeOf(ctx, loaded.proc)
+	intake, err := s.IntakeOf(ctx, loaded.Proc)
 	if err != nil {
 		return nil, err
 	}

@@ -33,7 +33,7 @@ func (s *Service) loadIfClerked(ctx context.Context, c record.Case) (Loaded, err
 	if err != nil || !slices.ContainsFunc(clerks, func(clerk record.Clerk) bool { return clerk.Listed }) {
 		return Loaded{clerks: clerks}, err
 	}
-	return s.loadUnscoped(ctx, c.Number)
+	return s.LoadUnscoped(ctx, c.Number)
 }
 
 // ClerkActor returns the session's user as an actor in the user's own post, and whether the user is a clerk of a case
@@ -65,7 +65,7 @@ func (s *Service) loadClerkedCases(ctx context.Context) ([]Loaded, error) {
 
 	var clerked []Loaded
 	for _, number := range numbers {
-		loaded, err := s.loadCurrent(ctx, number)
+		loaded, err := s.LoadCurrent(ctx, number)
 		switch {
 		case damage.Is(err):
 			damage.Note(ctx, err)
@@ -85,7 +85,7 @@ func isActiveClerk(clerks []record.Clerk, user string) bool {
 
 // loadClerks returns a case whose parties are loaded with its clerks, and with whether they may answer tasks.
 func (s *Service) loadClerks(ctx context.Context, loaded Loaded) (_ Loaded, err error) {
-	loaded.clerkingParty = s.extension(loaded.proc).ClerkingParty
+	loaded.clerkingParty = s.ExtensionOf(loaded.Proc).ClerkingParty
 	if loaded.clerkUnit, err = s.loadClerkUnit(ctx, loaded); err != nil {
 		return loaded, err
 	}
@@ -103,7 +103,7 @@ func (s *Service) loadClerks(ctx context.Context, loaded Loaded) (_ Loaded, err 
 // loadNamings returns the namings of a case, with Active set for today. Active is derived anew each time. So a clerk
 // whose account is enabled again has her rights back, whereas a gap in her posts ends the naming for good.
 func (s *Service) loadNamings(ctx context.Context, loaded Loaded) ([]record.Clerk, error) {
-	if !loaded.proc.HasClerks() {
+	if !loaded.Proc.HasClerks() {
 		return nil, nil
 	}
 	clerks, err := s.Reader.CaseClerks(ctx, loaded.Case.Number)
@@ -131,7 +131,7 @@ func (s *Service) loadNamings(ctx context.Context, loaded Loaded) ([]record.Cler
 	return clerks, nil
 }
 
-func (loaded Loaded) today() string { return calendar.DateOf(loaded.now).String() }
+func (loaded Loaded) today() string { return calendar.DateOf(loaded.Now).String() }
 
 // whyNoClerk returns why a user cannot have been a clerk of the case on all days from since until today, or "". The
 // reason is a Chinese phrase that follows the user's name.
@@ -152,9 +152,9 @@ func (loaded Loaded) whyNoClerk(user record.User, since string, units record.Tre
 	}
 
 	for _, t := range loaded.Tasks {
-		stage, _ := loaded.proc.Stage(t.Stage)
+		stage, _ := loaded.Proc.Stage(t.Stage)
 		hasAnswered := t.State == record.TaskDone && (t.ActorUser == user.ID || t.ActorFor == user.ID)
-		if hasAnswered && loaded.proc.Clerks.IsCheckedAt(stage) {
+		if hasAnswered && loaded.Proc.Clerks.IsCheckedAt(stage) {
 			return "办理了「" + t.Title + "」"
 		}
 	}
@@ -165,9 +165,9 @@ func (loaded Loaded) whyNoClerk(user record.User, since string, units record.Tre
 // whyPartyToClericalWork returns why a user is recused from a clerical stage, such as being a candidate, or "".
 func (loaded Loaded) whyPartyToClericalWork(user record.User) string {
 	person := newPerson(user.ID, user.Name, access.HeldOn(user.Posts, loaded.today()))
-	for _, name := range loaded.proc.Clerks.Stages {
-		stage, _ := loaded.proc.Stage(name)
-		excluded := slices.Concat(stage.Excludes, loaded.proc.Clerks.Excludes)
+	for _, name := range loaded.Proc.Clerks.Stages {
+		stage, _ := loaded.Proc.Stage(name)
+		excluded := slices.Concat(stage.Excludes, loaded.Proc.Clerks.Excludes)
 		excluded = slices.DeleteFunc(excluded, func(k procedure.PartyKind) bool { return k == loaded.clerkingParty })
 		parties := procedure.NewRecusal(loaded.Case.Filer(), false, excluded, loaded.parties)
 		if why := parties.Reason(person, loaded.clerkUnit.Code); why != "" {
@@ -179,7 +179,7 @@ func (loaded Loaded) whyPartyToClericalWork(user record.User) string {
 
 // clerksAsParties returns everybody who is or was a clerk of the case, if a stage checks their work.
 func (loaded Loaded) clerksAsParties(stage procedure.Stage) []procedure.Party {
-	if !loaded.proc.Clerks.IsCheckedAt(stage) {
+	if !loaded.Proc.Clerks.IsCheckedAt(stage) {
 		return nil
 	}
 	return slicex.Map(loaded.clerks, func(c record.Clerk) procedure.Party {
@@ -189,7 +189,7 @@ func (loaded Loaded) clerksAsParties(stage procedure.Stage) []procedure.Party {
 
 // organiser returns the post for which the case's clerks work.
 func (loaded Loaded) organiser() procedure.Holder {
-	role := loaded.proc.OrganiserOf(loaded.Case.InitiatorRole)
+	role := loaded.Proc.OrganiserOf(loaded.Case.InitiatorRole)
 	return postIn(loaded.clerkUnit, role)
 }
 
@@ -199,7 +199,7 @@ func postIn(unit record.Unit, role procedure.Role) procedure.Holder {
 
 // loadClerkLimit returns the result of Extension.ClerkLimit, or "" if the case's module has none.
 func (s *Service) loadClerkLimit(ctx context.Context, loaded Loaded) (string, error) {
-	limit := s.extension(loaded.proc).ClerkLimit
+	limit := s.ExtensionOf(loaded.Proc).ClerkLimit
 	if limit == nil {
 		return "", nil
 	}

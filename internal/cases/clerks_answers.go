@@ -17,7 +17,7 @@ import (
 // isOpenToClerks reports whether the clerks of the case may answer a task. They may not once it has left the
 // organiser's post.
 func (loaded Loaded) isOpenToClerks(t record.Task) bool {
-	return t.Unfinished() && loaded.isWithOrganiser(t) && len(loaded.proc.Clerks.Answers[t.Stage]) > 0
+	return t.Unfinished() && loaded.isWithOrganiser(t) && len(loaded.Proc.Clerks.Answers[t.Stage]) > 0
 }
 
 // isWithOrganiser reports whether the organiser's post holds a task, and gives more than an opinion in it.
@@ -28,7 +28,7 @@ func (loaded Loaded) isWithOrganiser(t record.Task) bool {
 // TasksOpenToClerks returns the tasks of a case that its clerks may answer now. It needs no session, and does not apply
 // Extension.ClerkLimit.
 func (s *Service) TasksOpenToClerks(ctx context.Context, number string) ([]record.Task, error) {
-	loaded, err := s.loadUnscoped(ctx, number)
+	loaded, err := s.LoadUnscoped(ctx, number)
 	return slicex.Filter(loaded.Tasks, func(t record.Task) bool {
 		return t.State == record.TaskOpen && loaded.isOpenToClerks(t)
 	}), err
@@ -36,12 +36,12 @@ func (s *Service) TasksOpenToClerks(ctx context.Context, number string) ([]recor
 
 // isAbleClerk reports whether the user is a clerk of the case today, and no Extension.ClerkLimit applies.
 func (loaded Loaded) isAbleClerk() bool {
-	return loaded.hasAbleClerks && isActiveClerk(loaded.clerks, loaded.who.User.ID)
+	return loaded.hasAbleClerks && isActiveClerk(loaded.clerks, loaded.Who.User.ID)
 }
 
 // answersAsClerk reports whether the user may answer a task by being a clerk.
 func (loaded Loaded) answersAsClerk(t record.Task) bool {
-	return loaded.isAbleClerk() && (loaded.isWithClerk(t) || (loaded.isOpenToClerks(t) && !loaded.holdsTask(t)))
+	return loaded.isAbleClerk() && (loaded.isWithClerk(t) || (loaded.isOpenToClerks(t) && !loaded.HoldsTask(t)))
 }
 
 // answersBesideHolder reports whether the user may answer a task as a clerk, or in the post for which a clerk holds it.
@@ -52,7 +52,7 @@ func (loaded Loaded) answersBesideHolder(t record.Task) bool {
 
 // answersTask reports whether the user is among those who answer a task, as its holder or beside him.
 func (loaded Loaded) answersTask(t record.Task) bool {
-	return loaded.holdsTask(t) || loaded.answersBesideHolder(t)
+	return loaded.HoldsTask(t) || loaded.answersBesideHolder(t)
 }
 
 // actorForAnswer is actorForTask for an answer, which a clerk may give too.
@@ -61,7 +61,7 @@ func (loaded Loaded) actorForAnswer(t record.Task) procedure.Actor {
 		return by
 	}
 	if !loaded.answersAsClerk(t) {
-		return loaded.actorForTask(t)
+		return loaded.ActorForTask(t)
 	}
 
 	if loaded.isWithClerk(t) {
@@ -74,8 +74,8 @@ func (loaded Loaded) actorForAnswer(t record.Task) procedure.Actor {
 // actorFor returns the user as an actor who works for a post without holding it. title says in which capacity.
 func (loaded Loaded) actorFor(post procedure.Holder, title string) procedure.Actor {
 	return procedure.Actor{
-		User: loaded.who.User.ID,
-		Name: loaded.who.User.Title(),
+		User: loaded.Who.User.ID,
+		Name: loaded.Who.User.Title(),
 		Unit: post.Unit,
 		Role: post.Role,
 		Post: title,
@@ -84,7 +84,7 @@ func (loaded Loaded) actorFor(post procedure.Holder, title string) procedure.Act
 
 // checkClerkAnswer refuses a clerk an answer that is the organiser's decision.
 func (loaded Loaded) checkClerkAnswer(t record.Task, answer procedure.Answer) *procedure.Error {
-	if loaded.proc.Clerks.MayAnswer(t.Stage, answer) {
+	if loaded.Proc.Clerks.MayAnswer(t.Stage, answer) {
 		return nil
 	}
 	return procedure.Errorf(procedure.Forbidden, "clerk.decision", "此项须由%s决定。", t.Holder.Role.Title())

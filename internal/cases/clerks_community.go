@@ -17,7 +17,7 @@ import (
 
 // loadClerkUnit returns the unit in which the clerks of a case work.
 func (s *Service) loadClerkUnit(ctx context.Context, loaded Loaded) (record.Unit, error) {
-	if !loaded.proc.Clerks.HoldTasks {
+	if !loaded.Proc.Clerks.HoldTasks {
 		return record.Unit{Code: loaded.Case.Unit, Name: loaded.Case.UnitName}, nil
 	}
 
@@ -31,7 +31,7 @@ func (s *Service) loadClerkUnit(ctx context.Context, loaded Loaded) (record.Unit
 
 // communityPost returns the post of the community that a stage asks. Its Role is empty if the stage asks none.
 func (loaded Loaded) communityPost(name string) procedure.Holder {
-	stage, _ := loaded.proc.Stage(name)
+	stage, _ := loaded.Proc.Stage(name)
 	return postIn(loaded.clerkUnit, stage.CommunityRole(loaded.filed.Figures))
 }
 
@@ -41,7 +41,7 @@ func (loaded Loaded) streetPost(units record.Tree) procedure.Holder {
 }
 
 func (loaded Loaded) holdsCommunityPost(stage string) bool {
-	_, holds := loaded.who.ActorFor(loaded.communityPost(stage), loaded.Case.Kind)
+	_, holds := loaded.Who.ActorFor(loaded.communityPost(stage), loaded.Case.Kind)
 	return holds
 }
 
@@ -51,12 +51,12 @@ func (loaded Loaded) wasClerk(user string) bool {
 
 // wasForCommunity reports whether a task was assigned to a clerk, or to the post for which clerks work.
 func (loaded Loaded) wasForCommunity(t record.Task) bool {
-	return loaded.proc.Clerks.HoldTasks && loaded.isClerical(t) && t.Post().Unit == loaded.clerkUnit.Code
+	return loaded.Proc.Clerks.HoldTasks && loaded.isClerical(t) && t.Post().Unit == loaded.clerkUnit.Code
 }
 
 // isWithClerk reports whether a clerk holds an unfinished task by name.
 func (loaded Loaded) isWithClerk(t record.Task) bool {
-	return loaded.proc.Clerks.HoldTasks && t.Unfinished() && loaded.isClerical(t) && loaded.wasClerk(t.Holder.User)
+	return loaded.Proc.Clerks.HoldTasks && t.Unfinished() && loaded.isClerical(t) && loaded.wasClerk(t.Holder.User)
 }
 
 // actorInClerkedPost returns the user as an actor in the post for which a clerk holds a task, or false.
@@ -64,7 +64,7 @@ func (loaded Loaded) actorInClerkedPost(t record.Task) (procedure.Actor, bool) {
 	if !loaded.isWithClerk(t) {
 		return procedure.Actor{}, false
 	}
-	return loaded.who.ActorFor(loaded.communityPost(t.Stage), loaded.Case.Kind)
+	return loaded.Who.ActorFor(loaded.communityPost(t.Stage), loaded.Case.Kind)
 }
 
 // AssignClerkedTask returns who gets the task that a stage opens for a community's post. A case that has never had a
@@ -72,7 +72,7 @@ func (loaded Loaded) actorInClerkedPost(t record.Task) (procedure.Actor, bool) {
 func (s *Service) AssignClerkedTask(
 	ctx context.Context, number, stage string, post procedure.Holder,
 ) (procedure.Assignment, error) {
-	loaded, err := s.loadUnscoped(ctx, number)
+	loaded, err := s.LoadUnscoped(ctx, number)
 	if err != nil {
 		return procedure.Assignment{}, err
 	}
@@ -92,7 +92,7 @@ func (s *Service) AssignClerkedTask(
 
 // listClerksAt returns today's clerks without those whom a stage excludes as parties.
 func (loaded Loaded) listClerksAt(name string) []record.Clerk {
-	stage, _ := loaded.proc.Stage(name)
+	stage, _ := loaded.Proc.Stage(name)
 	parties := procedure.NewRecusal(loaded.Case.Filer(), false, stage.Excludes, loaded.parties)
 	return slicex.Filter(loaded.clerks, func(c record.Clerk) bool {
 		return c.Active && parties.Reason(procedure.Person{User: c.User}, loaded.clerkUnit.Code) == ""
@@ -102,7 +102,7 @@ func (loaded Loaded) listClerksAt(name string) []record.Clerk {
 // findClerkFor returns the holder of a stage's task if the stage is clerical and the case has a clerk for it.
 func (loaded Loaded) findClerkFor(stage string) (procedure.Holder, bool) {
 	clerks := loaded.listClerksAt(stage)
-	if len(clerks) == 0 || !loaded.proc.Clerks.IsClerical(stage) {
+	if len(clerks) == 0 || !loaded.Proc.Clerks.IsClerical(stage) {
 		return procedure.Holder{}, false
 	}
 
@@ -145,7 +145,7 @@ func (s *Service) planMoveToStreet(
 // isClerkedTask reports whether an open task of the community follows the clerks. One that its holder has handed on
 // stays where it is, unless it has gone to a clerk.
 func (loaded Loaded) isClerkedTask(t record.Task) bool {
-	if !loaded.proc.Clerks.HoldTasks || !t.Unfinished() || !isDecidingTask(t) {
+	if !loaded.Proc.Clerks.HoldTasks || !t.Unfinished() || !isDecidingTask(t) {
 		return false
 	}
 
@@ -209,15 +209,15 @@ func planMoveFromClerk(
 // addClerkedStandIns adds to the case's stand-ins the actor as which the user opens an amendment of the community: as a
 // clerk, or for the street where there is nobody else.
 func (s *Service) addClerkedStandIns(ctx context.Context, loaded Loaded) error {
-	if !loaded.proc.Clerks.HoldTasks {
+	if !loaded.Proc.Clerks.HoldTasks {
 		return nil
 	}
 
-	_, isStreet := loaded.who.ActorFor(loaded.streetPost(loaded.who.Units()), loaded.Case.Kind)
-	for _, stage := range loaded.proc.Amendments() {
+	_, isStreet := loaded.Who.ActorFor(loaded.streetPost(loaded.Who.Units()), loaded.Case.Kind)
+	for _, stage := range loaded.Proc.Amendments() {
 		post := loaded.communityPost(stage.Name)
 		switch {
-		case post.Role == "" || !loaded.proc.Clerks.IsClerical(stage.Name):
+		case post.Role == "" || !loaded.Proc.Clerks.IsClerical(stage.Name):
 		case loaded.isAbleClerk():
 			loaded.amendState.standIns[stage.Name] = loaded.actorFor(post, communityClerkTitle(post.Role))
 		case isStreet && !loaded.hasAbleClerks:
@@ -237,11 +237,11 @@ func (s *Service) addClerkedStandIns(ctx context.Context, loaded Loaded) error {
 func (s *Service) warnOfClerksAsParties(
 	ctx context.Context, loaded Loaded, form json.RawMessage,
 ) (found procedure.Findings, err error) {
-	if !loaded.proc.Clerks.HoldTasks || !loaded.hasAbleClerks || len(form) == 0 {
+	if !loaded.Proc.Clerks.HoldTasks || !loaded.hasAbleClerks || len(form) == 0 {
 		return nil, nil
 	}
 	read := func() (json.RawMessage, error) { return form, nil }
-	if loaded.parties, err = s.loadParties(ctx, loaded.proc, loaded.Case.Number, read); err != nil {
+	if loaded.parties, err = s.loadParties(ctx, loaded.Proc, loaded.Case.Number, read); err != nil {
 		return nil, err
 	}
 
@@ -295,7 +295,7 @@ func (s *Service) explainMoveFromClerk(
 
 // listFilledCommunityPosts returns the posts for which the clerks work, as far as somebody holds them.
 func (s *Service) listFilledCommunityPosts(ctx context.Context, loaded Loaded) (filled []procedure.Holder, _ error) {
-	for _, stage := range loaded.proc.Clerks.Stages {
+	for _, stage := range loaded.Proc.Clerks.Stages {
 		post := loaded.communityPost(stage)
 		if post.Role == "" || slices.ContainsFunc(filled, post.IsSame) {
 			continue
@@ -318,8 +318,8 @@ func (s *Service) endNamingsOfParties(ctx context.Context, c record.Case) error 
 	if p, _ := s.Procedure(c.Kind); !p.Clerks.HoldTasks {
 		return nil
 	}
-	loaded, err := s.loadUnscoped(ctx, c.Number)
-	if err != nil || !loaded.proc.Clerks.HoldTasks || !loaded.Case.State.Open() {
+	loaded, err := s.LoadUnscoped(ctx, c.Number)
+	if err != nil || !loaded.Proc.Clerks.HoldTasks || !loaded.Case.State.Open() {
 		return err
 	}
 	units, err := s.Access.Units(ctx)
@@ -337,7 +337,7 @@ func (s *Service) endNamingsOfParties(ctx context.Context, c record.Case) error 
 			return err
 		}
 		if why := loaded.whyPartyToClericalWork(account.User); why != "" {
-			clerk.EndedBy, clerk.EndedAt = new(procedure.SystemEngine), &loaded.now
+			clerk.EndedBy, clerk.EndedAt = new(procedure.SystemEngine), &loaded.Now
 			change.Removed = append(change.Removed, clerk)
 			change.Lapse += clerk.Name + why + "，应当回避，不再担任本件经办人。"
 		}

@@ -66,7 +66,7 @@ func (s *Service) nameFirstClerks(ctx context.Context, loaded Loaded) (Loaded, e
 // whoever has answered Clerking.NamedAt. It returns none if that filer may not name clerks, or a deputy has answered.
 func (s *Service) readTypedClerks(ctx context.Context, loaded Loaded) ([]string, procedure.Actor, error) {
 	filed, form, err := s.FiledForm(ctx, loaded.Case.Number)
-	naming := loaded.lastAnswered(loaded.proc.Clerks.NamedAt)
+	naming := loaded.lastAnswered(loaded.Proc.Clerks.NamedAt)
 	if typed := readClerksForm(form).Clerks; len(typed) > 0 && naming.ID != "" {
 		if naming.ActorFor != "" {
 			return nil, procedure.Actor{}, err
@@ -78,7 +78,7 @@ func (s *Service) readTypedClerks(ctx context.Context, loaded Loaded) ([]string,
 	if err == nil && filed.Parent != nil {
 		form, err = s.Reader.CaseForm(ctx, filed.Parent.Case)
 	}
-	if err != nil || !slices.Contains(loaded.proc.Clerks.NamedBy, filed.Initiator.Role) {
+	if err != nil || !slices.Contains(loaded.Proc.Clerks.NamedBy, filed.Initiator.Role) {
 		return nil, procedure.Actor{}, err
 	}
 	return readClerksForm(form).Clerks, filed.Initiator, nil
@@ -123,14 +123,14 @@ func (s *Service) findDefaultClerks(ctx context.Context, fit []record.User) (fou
 			return nil, err
 		}
 		for _, number := range numbers {
-			other, err := s.loadUnscoped(ctx, number)
+			other, err := s.LoadUnscoped(ctx, number)
 			if err != nil {
 				return nil, err
 			}
 			isSameCommunity := slices.ContainsFunc(user.Posts, func(p record.Post) bool {
 				return p.Unit == other.clerkUnit.Code
 			})
-			if other.proc.Clerks.HoldTasks && isSameCommunity && isActiveClerk(other.clerks, user.ID) {
+			if other.Proc.Clerks.HoldTasks && isSameCommunity && isActiveClerk(other.clerks, user.ID) {
 				found = append(found, user)
 				break
 			}
@@ -173,7 +173,7 @@ func (s *Service) describeFirstClerks(
 		if code == "" || units.StreetOf(code) != who.Actor.Unit {
 			continue
 		}
-		planned := Loaded{now: s.Clock.Now(), proc: p, clerkUnit: units[code]}
+		planned := Loaded{Now: s.Clock.Now(), Proc: p, clerkUnit: units[code]}
 		fit, err := s.listFitClerks(ctx, planned, units)
 		if err != nil {
 			return nil, err
@@ -194,10 +194,10 @@ func (s *Service) describeFirstClerks(
 func (s *Service) describeClerksOfAnswer(
 	ctx context.Context, loaded Loaded, t record.Task, raw json.RawMessage,
 ) (found procedure.Findings, _ error) {
-	if t.Stage != loaded.proc.Clerks.NamedAt {
+	if t.Stage != loaded.Proc.Clerks.NamedAt {
 		return nil, nil
 	}
-	fit, err := s.listFitClerks(ctx, loaded, loaded.who.Units())
+	fit, err := s.listFitClerks(ctx, loaded, loaded.Who.Units())
 	if err != nil {
 		return nil, err
 	}
@@ -206,7 +206,7 @@ func (s *Service) describeClerksOfAnswer(
 	if len(loaded.clerks) > 0 {
 		return loaded.warnOfLateClerks(fit, typed), nil
 	}
-	if len(typed) > 0 && loaded.actorForTask(t).For != "" {
+	if len(typed) > 0 && loaded.ActorForTask(t).For != "" {
 		found.Warn("clerk.forbidden", procedure.ClerksField, "代理他人办理时不能指定经办人，此处填写的人员不会生效")
 		return found, nil
 	}

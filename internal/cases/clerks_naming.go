@@ -34,16 +34,16 @@ var errNoClerks = procedure.Errorf(procedure.NotFound, "clerk.none", "本事项�
 
 // CaseClerks returns the clerks of a case that the user sees.
 func (s *Service) CaseClerks(ctx context.Context, number string) (*ClerksView, error) {
-	loaded, err := s.loadCurrent(ctx, number)
+	loaded, err := s.LoadCurrent(ctx, number)
 	if err != nil {
 		return nil, err
 	}
-	if !loaded.proc.HasClerks() {
+	if !loaded.Proc.HasClerks() {
 		return nil, errNoClerks
 	}
 
 	_, refusal := loaded.namingActor()
-	view := ClerksView{Clerks: loaded.clerks, MayName: refusal == nil, Community: loaded.proc.Clerks.HoldTasks}
+	view := ClerksView{Clerks: loaded.clerks, MayName: refusal == nil, Community: loaded.Proc.Clerks.HoldTasks}
 	if view.Limit, err = s.loadClerkLimit(ctx, loaded); err != nil {
 		return nil, err
 	}
@@ -71,23 +71,23 @@ func newColleague(user record.User, posts []record.Post) Colleague {
 
 // postsInUnit returns the posts that a user holds in a unit today, except read-only ones.
 func (loaded Loaded) postsInUnit(user record.User, unit string) []record.Post {
-	return access.HeldOn(access.WorkingPosts(user.Posts, unit, loaded.who.Units()), loaded.today())
+	return access.HeldOn(access.WorkingPosts(user.Posts, unit, loaded.Who.Units()), loaded.today())
 }
 
 // namingActor returns the actor as which the user changes the case's clerks, or why the user may not.
 func (loaded Loaded) namingActor() (procedure.Actor, *procedure.Error) {
-	if !loaded.proc.HasClerks() {
+	if !loaded.Proc.HasClerks() {
 		return procedure.Actor{}, errNoClerks
 	}
 
-	roles := loaded.proc.Clerks.Namers(loaded.Case.InitiatorRole)
+	roles := loaded.Proc.Clerks.Namers(loaded.Case.InitiatorRole)
 	by, may := loaded.findNamingActor(roles)
 	recusal := loaded.whyPartyToClericalWork(loaded.sessionUser())
 	switch {
 	case !may:
 		return by, procedure.Errorf(procedure.Forbidden, "clerk.forbidden", "本件的经办人由%s本人指定。",
 			strings.Join(slicex.Map(roles, procedure.Role.Title), "或"))
-	case loaded.proc.Clerks.HoldTasks && recusal != "":
+	case loaded.Proc.Clerks.HoldTasks && recusal != "":
 		return by, procedure.Errorf(procedure.Forbidden, "clerk.forbidden", "您%s，应当回避，不得指定经办人。", recusal)
 	case !loaded.Case.State.Open():
 		return by, procedure.Conflictf("clerk.closed", "本件已结束，无需指定经办人。")
@@ -98,9 +98,9 @@ func (loaded Loaded) namingActor() (procedure.Actor, *procedure.Error) {
 // findNamingActor returns the user as an actor in one of some roles, in the clerks' unit or its street. A deputy names
 // nobody, because a clerk's rights would outlast the delegation.
 func (loaded Loaded) findNamingActor(roles []procedure.Role) (procedure.Actor, bool) {
-	seats, units := loaded.who.OwnSeats(), loaded.who.Units()
+	seats, units := loaded.Who.OwnSeats(), loaded.Who.Units()
 	by, found := access.FindVoteActor(seats, roles, loaded.clerkUnit.Code, units)
-	if found || !loaded.proc.Clerks.HoldTasks {
+	if found || !loaded.Proc.Clerks.HoldTasks {
 		return by, found
 	}
 	return access.FindVoteActor(seats, roles, units.StreetOf(loaded.clerkUnit.Code), units)
@@ -108,16 +108,16 @@ func (loaded Loaded) findNamingActor(roles []procedure.Role) (procedure.Actor, b
 
 // sessionUser returns the session's user with all posts.
 func (loaded Loaded) sessionUser() record.User {
-	user := loaded.who.User
-	user.Posts = loaded.who.Posts
+	user := loaded.Who.User
+	user.Posts = loaded.Who.Posts
 	return user
 }
 
 // checkNameable returns why the session may not name a user today, or nil. An organiser who named himself would keep
 // his rights after leaving that post.
 func (loaded Loaded) checkNameable(user record.User) *procedure.Error {
-	why := loaded.whyNoClerk(user, loaded.today(), loaded.who.Units())
-	if user.ID == loaded.who.User.ID {
+	why := loaded.whyNoClerk(user, loaded.today(), loaded.Who.Units())
+	if user.ID == loaded.Who.User.ID {
 		why = "是您本人"
 	}
 	if why == "" {
@@ -129,7 +129,7 @@ func (loaded Loaded) checkNameable(user record.User) *procedure.Error {
 // NameClerks replaces the clerks of a case, and returns the new list. The clerical tasks of those who are left out go
 // back to the organiser.
 func (s *Service) NameClerks(ctx context.Context, number string, users []string) (*ClerksView, error) {
-	loaded, err := s.loadCurrent(ctx, number)
+	loaded, err := s.LoadCurrent(ctx, number)
 	if err != nil {
 		return nil, err
 	}
@@ -160,7 +160,7 @@ func (s *Service) planClerkChange(ctx context.Context, loaded Loaded, users []st
 			continue
 		}
 		if clerk.Active {
-			clerk.EndedBy, clerk.EndedAt = &by, &loaded.now
+			clerk.EndedBy, clerk.EndedAt = &by, &loaded.Now
 		}
 		change.Removed = append(change.Removed, clerk)
 	}
@@ -205,7 +205,7 @@ func (loaded Loaded) newNaming(user record.User, posts []record.Post, by procedu
 		Name:    user.TitleInUnit(),
 		Post:    postTitles(posts),
 		NamedBy: by,
-		NamedAt: loaded.now,
+		NamedAt: loaded.Now,
 		Turn:    slicex.Count(loaded.clerks, func(c record.Clerk) bool { return c.User == user.ID }),
 	}
 }

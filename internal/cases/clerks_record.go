@@ -27,7 +27,7 @@ type shownPosts map[int64]string
 
 // loadShownPosts returns the result of Extension.NameChairs for a case that has had a clerk.
 func (s *Service) loadShownPosts(ctx context.Context, loaded Loaded) (shownPosts, error) {
-	nameChairs := s.extension(loaded.proc).NameChairs
+	nameChairs := s.ExtensionOf(loaded.Proc).NameChairs
 	if nameChairs == nil || len(loaded.clerks) == 0 {
 		return nil, nil
 	}

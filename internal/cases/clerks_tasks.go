@@ -43,16 +43,16 @@ type Receivers struct {
 // isClerical reports whether the holder of a task needs the rights of an organiser or a clerk. A helper and an added
 // signer only give an opinion.
 func (loaded Loaded) isClerical(t record.Task) bool {
-	return loaded.proc.Clerks.IsClerical(t.Stage) && isDecidingTask(t)
+	return loaded.Proc.Clerks.IsClerical(t.Stage) && isDecidingTask(t)
 }
 
 // isAbleByPost reports whether one of some posts has the rights that a clerical task needs.
 func (loaded Loaded) isAbleByPost(t record.Task, posts []record.Post, units record.Tree) bool {
-	roles := loaded.proc.Organisers
+	roles := loaded.Proc.Organisers
 	if t.Stage == procedure.SecondEntryStage {
-		roles = access.Enterers(loaded.proc)
+		roles = access.Enterers(loaded.Proc)
 	}
-	if loaded.proc.Clerks.HoldTasks {
+	if loaded.Proc.Clerks.HoldTasks {
 		roles = []procedure.Role{loaded.communityPost(t.Stage).Role, procedure.StreetOffice}
 	}
 	return slices.ContainsFunc(posts, func(p record.Post) bool {
@@ -67,7 +67,7 @@ func (loaded Loaded) whyOthersAreUnable(t record.Task) string {
 
 // fitnessFor returns whether a user could do a clerical task and, if not, why. limit is from loadClerkLimit.
 func (loaded Loaded) fitnessFor(t record.Task, user record.User, limit string) (_ Fitness, why string) {
-	if loaded.isAbleByPost(t, access.HeldOn(user.Posts, loaded.today()), loaded.who.Units()) {
+	if loaded.isAbleByPost(t, access.HeldOn(user.Posts, loaded.today()), loaded.Who.Units()) {
 		return Able, ""
 	}
 	if limit != "" {
@@ -88,7 +88,7 @@ func (loaded Loaded) fitnessFor(t record.Task, user record.User, limit string) (
 
 // TaskReceivers returns who could do a task after a transfer. It refuses a user who may not transfer the task.
 func (s *Service) TaskReceivers(ctx context.Context, id string) (*Receivers, error) {
-	loaded, t, err := s.loadTask(ctx, id)
+	loaded, t, err := s.LoadTask(ctx, id)
 	if err != nil {
 		return nil, err
 	}
@@ -105,8 +105,8 @@ func (s *Service) TaskReceivers(ctx context.Context, id string) (*Receivers, err
 	}
 
 	receivers := Receivers{Clerical: true, Others: loaded.whyOthersAreUnable(t)}
-	units := loaded.who.Units()
-	listed := map[string]bool{loaded.who.User.ID: true}
+	units := loaded.Who.Units()
+	listed := map[string]bool{loaded.Who.User.ID: true}
 	own := units.Successor(loaded.clerkUnit.Code)
 	for _, unit := range []string{own, cmp.Or(units.StreetOf(own), own)} {
 		users, err := s.People.Users(ctx, record.UserFilter{Unit: unit, InUse: true})
@@ -167,7 +167,7 @@ func (r *taskRequest) planNamingOfReceiver(ctx context.Context) error {
 // warnOfUnableReceiver adds a note to the result if the receiver of a clerical task lacks the rights for it.
 func (r *taskRequest) warnOfUnableReceiver(ctx context.Context) error {
 	to := *r.command.Target
-	isAble := r.loaded.isAbleByPost(r.task, []record.Post{{Unit: to.Unit, Role: to.Role}}, r.loaded.who.Units())
+	isAble := r.loaded.isAbleByPost(r.task, []record.Post{{Unit: to.Unit, Role: to.Role}}, r.loaded.Who.Units())
 	why := r.loaded.whyOthersAreUnable(r.task)
 
 	if to.User != "" {

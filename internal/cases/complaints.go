@@ -20,11 +20,11 @@ func IsAccused(who *access.Principal, applicant string) bool {
 	return !examines && who.Tenure().WorksIn(applicant)
 }
 
-func (loaded Loaded) isAccused() bool { return IsAccused(loaded.who, loaded.Case.Unit) }
+func (loaded Loaded) isAccused() bool { return IsAccused(loaded.Who, loaded.Case.Unit) }
 
 // mayBeAccused reports whether the case can have complaints, and they would be hidden from the user.
 func (loaded Loaded) mayBeAccused() bool {
-	return loaded.proc.WorkAcceptance != nil && loaded.isAccused()
+	return loaded.Proc.WorkAcceptance != nil && loaded.isAccused()
 }
 
 // hidesComplaint reports whether e is a complaint whose author, text and files the user may not read.

@@ -34,15 +34,15 @@ func (s *Service) Correct(
 	return procedure.WithClaims(ctx, s.Reader, func(ctx context.Context) (*ActionResult, error) {
 		a, err := s.prepareCorrection(ctx, number, in)
 		if err != nil {
-			return s.refuseOrReplay(ctx, call, Prepared{Case: a.Case}, err)
+			return s.RefuseOrReplay(ctx, call, Prepared{Case: a.Case}, err)
 		}
-		return s.storeAndDeliver(ctx, call, a.Case, nil, a.Command, a.Input)
+		return s.StoreAndDeliver(ctx, call, a.Case, nil, a.Command, a.Input)
 	})
 }
 
 // prepareCorrection validates a correction and returns its command. Nothing is stored.
 func (s *Service) prepareCorrection(ctx context.Context, number string, in CorrectionRequest) (Prepared, error) {
-	loaded, err := s.loadForReading(ctx, number)
+	loaded, err := s.LoadForReading(ctx, number)
 	if err != nil {
 		return Prepared{}, err
 	}
@@ -75,7 +75,7 @@ func (s *Service) prepareCorrection(ctx context.Context, number string, in Corre
 		a.Input.persons = nil
 	}
 
-	if a.Input.formAttachments, err = s.NewFormAttachments(ctx, loaded.proc, number, impact.form); err != nil {
+	if a.Input.formAttachments, err = s.NewFormAttachments(ctx, loaded.Proc, number, impact.form); err != nil {
 		return a, err
 	}
 	needs := Action{ActionView: ActionView{Label: procedure.ActCorrect.Title(), Needs: Needs{Opinion: true}}}
@@ -135,7 +135,7 @@ func (s *Service) assessValuesRequest(ctx context.Context, past casePast, in Cor
 		return impact{}, err
 	}
 
-	wanted, outOfBounds, err := past.proc.WithValues(past.form, restoreNames(past.form, in.Values, past.withheld.Names))
+	wanted, outOfBounds, err := past.Proc.WithValues(past.form, restoreNames(past.form, in.Values, past.withheld.Names))
 	if err != nil {
 		return impact{}, err
 	}
@@ -143,7 +143,7 @@ func (s *Service) assessValuesRequest(ctx context.Context, past casePast, in Cor
 		return impact{}, blockedFilingError(procedure.Check{Findings: outOfBounds})
 	}
 
-	wanted = past.proc.WithTicksStated(wanted)
+	wanted = past.Proc.WithTicksStated(wanted)
 	slips, err := past.findSlips(wanted, in.Opinions, func(e entry) bool {
 		_, no := past.correctorOf(e, "")
 		return no == nil
@@ -270,8 +270,8 @@ func (s *Service) reassess(
 
 	// The stored form is the one that the proposer saw. Apply the proposer's changes to past.form, which includes the
 	// corrections that were made meanwhile. A field that the procedure has lost since stays as it is.
-	seen := past.proc.Renewed(procedure.FormBefore(past.stored, proposal.Seq))
-	right := past.proc.Renewed(past.proc.WithTicksStated(proposal.Fields))
+	seen := past.Proc.Renewed(procedure.FormBefore(past.stored, proposal.Seq))
+	right := past.Proc.Renewed(past.Proc.WithTicksStated(proposal.Fields))
 	wanted := procedure.NewPatch(seen, right).Merge(past.form)
 	slips, err := past.findSlips(wanted, opinions, func(e entry) bool {
 		return e.Seq >= correctedFieldsOf(proposal).Since
@@ -296,11 +296,11 @@ func (s *Service) followClosedCase(ctx context.Context, c record.Case) error {
 	if c.ResultNote == "" {
 		return nil
 	}
-	loaded, err := s.loadForReading(ctx, c.Number)
+	loaded, err := s.LoadForReading(ctx, c.Number)
 	if err != nil {
 		return err
 	}
-	if follow := s.extension(loaded.proc).FollowClosed; follow != nil {
+	if follow := s.ExtensionOf(loaded.Proc).FollowClosed; follow != nil {
 		return follow(ctx, c)
 	}
 	return nil
@@ -308,29 +308,29 @@ func (s *Service) followClosedCase(ctx context.Context, c record.Case) error {
 
 // WithdrawCorrection withdraws the correction that waits for its confirmation.
 func (s *Service) WithdrawCorrection(ctx context.Context, call idempotency.Call, number string) (*ActionResult, error) {
-	loaded, err := s.loadForReading(ctx, number)
+	loaded, err := s.LoadForReading(ctx, number)
 	if err != nil {
 		return nil, err
 	}
 	c, no := loaded.withdrawalOfCorrection()
 	if no != nil {
-		return s.refuseOrReplay(ctx, call, Prepared{Case: loaded.Case}, no)
+		return s.RefuseOrReplay(ctx, call, Prepared{Case: loaded.Case}, no)
 	}
-	return s.storeAndDeliver(ctx, call, loaded.Case, nil, c, input{})
+	return s.StoreAndDeliver(ctx, call, loaded.Case, nil, c, input{})
 }
 
 // withdrawalOfCorrection returns the command with which the user withdraws the pending correction, and
 // its refusal or nil.
 func (loaded Loaded) withdrawalOfCorrection() (procedure.Command, *procedure.Error) {
 	loaded = loaded.withSnapshot()
-	c := procedure.Command{Case: loaded.Case.Number, Action: procedure.ActDropCorrection, Actor: loaded.who.Actor()}
+	c := procedure.Command{Case: loaded.Case.Number, Action: procedure.ActDropCorrection, Actor: loaded.Who.Actor()}
 	if p := loaded.Case.Correction; p != nil {
 		post := procedure.Holder{Unit: p.By.Unit, Role: p.By.Role}
 		if p.By.Role == procedure.Member || p.By.Role == "" { // it is no post of its own
 			post.User = cmp.Or(p.By.For, p.By.User)
 		}
 		var holds bool
-		if c.Actor, holds = loaded.who.ActorFor(post, loaded.Case.Kind); !holds {
+		if c.Actor, holds = loaded.Who.ActorFor(post, loaded.Case.Kind); !holds {
 			return c, p.ErrNotYours()
 		}
 	}

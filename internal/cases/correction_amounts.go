@@ -17,12 +17,12 @@ const codeOmittedStage = "correction.omitted_stage"
 // isOfAmount reports whether s is in an amount that changes, or in a field from which such an amount may follow. In a
 // procedure that pays no amount of its form, that is any field which decides money, such as a budget.
 func (a *assessment) isOfAmount(s slip) bool {
-	return a.isMoney(s.field) && (len(a.proc.Amounts) == 0 || slices.ContainsFunc(a.proc.Amounts, a.changes))
+	return a.isMoney(s.field) && (len(a.Proc.Amounts) == 0 || slices.ContainsFunc(a.Proc.Amounts, a.changes))
 }
 
 // isMoney reports whether a field is an amount, or helps to decide one.
 func (loaded Loaded) isMoney(field string) bool {
-	return slices.Contains(loaded.proc.Amounts, field) || slices.Contains(loaded.proc.MoneyInputs, field)
+	return slices.Contains(loaded.Proc.Amounts, field) || slices.Contains(loaded.Proc.MoneyInputs, field)
 }
 
 // findOmittedStages returns the stages that the case has not come to and never will, and that only the right amount
@@ -35,7 +35,7 @@ func (a *assessment) findOmittedStages() (gained, lost []procedure.Stage) {
 
 	was, is := stagesFor(a.casePast.form, a.FactsBefore), stagesFor(a.impact.form, a.amended.Facts)
 	onlyIn := func(some, others []string) []procedure.Stage {
-		return slicex.Filter(a.proc.Stages, func(s procedure.Stage) bool {
+		return slicex.Filter(a.Proc.Stages, func(s procedure.Stage) bool {
 			return slices.Contains(some, s.Name) && !slices.Contains(others, s.Name) && !a.progress.HasEntered(s.Name)
 		})
 	}

@@ -47,7 +47,7 @@ func (withoutDeadlines) CaseDeadlines(context.Context, string) ([]record.Deadlin
 func newPassedCase(p procedure.Procedure, state procedure.CaseState) (a assessment, slips []slip) {
 	a.Service = newWorkplace().service
 	a.People, a.Reader = fullStaff{}, withoutDeadlines{}
-	a.proc = p
+	a.Proc = p
 	a.Case = record.Case{Kind: p.Kind, State: state}
 	actorIn := func(post procedure.Holder) procedure.Actor {
 		return procedure.Actor{User: string(post.Role), Unit: post.Unit, Role: post.Role}
@@ -91,7 +91,7 @@ func rolesThatConfirm(t *testing.T, a assessment, by procedure.Actor, slips ...s
 	t.Helper()
 	a.by, a.slips = by, slips
 	a.AtOnce, a.Monetary = true, true
-	a.Fields = append(slicex.Map(slips, func(s slip) string { return s.field }), a.proc.Amounts...)
+	a.Fields = append(slicex.Map(slips, func(s slip) string { return s.field }), a.Proc.Amounts...)
 	require.NoError(t, a.chooseConfirmers(t.Context(), nil))
 	return slicex.Map(a.Confirmers, func(c procedure.Confirmer) procedure.Role { return c.Holder.Role })
 }

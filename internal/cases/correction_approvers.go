@@ -27,7 +27,7 @@ func (a *assessment) tasksAnsweredAfter(e entry) (tasks []record.Task) {
 
 // isConsent reports whether t is a step of the procedure that has been answered with a consent.
 func (loaded Loaded) isConsent(t record.Task) bool {
-	stage, _ := loaded.proc.Stage(t.Stage)
+	stage, _ := loaded.Proc.Stage(t.Stage)
 	option, _ := stage.Option(t.Answer)
 	isDecision := t.State == record.TaskDone && t.Added == "" && stage.Sign != procedure.Collect
 	return isDecision && t.Stage != procedure.ConfirmationStage && option.IsConsent()
@@ -60,9 +60,9 @@ func (a *assessment) findApprovals() (approvals []approval, err error) {
 	for _, slip := range a.weightySlips() {
 		found := approval{slip: slip}
 		for _, t := range a.tasksAnsweredAfter(slip.entry) {
-			stage, _ := a.proc.Stage(t.Stage)
+			stage, _ := a.Proc.Stage(t.Stage)
 			option, _ := stage.Option(t.Answer)
-			hidden, err := a.proc.Hidden([]string{t.Stage})
+			hidden, err := a.Proc.Hidden([]string{t.Stage})
 			if err != nil {
 				return nil, err
 			}
@@ -88,9 +88,9 @@ func (a *assessment) findApprovals() (approvals []approval, err error) {
 func (a *assessment) selectApprovers(of []record.Task) (chosen []record.Task) {
 	var hasLast, hasRejecter, hasChecker bool
 	for _, t := range slices.Backward(of) {
-		stage, _ := a.proc.Stage(t.Stage)
+		stage, _ := a.Proc.Stage(t.Stage)
 		switch {
-		case stage.Reviews != nil && (!hasChecker || a.proc.Definition == ""):
+		case stage.Reviews != nil && (!hasChecker || a.Proc.Definition == ""):
 			// In a definition only the last such stage counts, because all its signers may declare Reviews.
 			hasChecker = true
 		case stage.Reviews == nil && a.isConsent(t) && (!hasLast || (!hasRejecter && stage.CanReject())):
@@ -201,7 +201,7 @@ func (a *assessment) copyToAffected(approvals []approval) {
 	}
 
 	for _, t := range a.Loaded.Tasks {
-		stage, _ := a.proc.Stage(t.Stage)
+		stage, _ := a.Proc.Stage(t.Stage)
 		if t.State == record.TaskDone && stage.CanPay() && slices.ContainsFunc(a.slips, a.changesApprovedPayee) {
 			affected = append(affected, t.Post())
 		}

@@ -69,8 +69,8 @@ func TestWhoHasApprovedAWrongValue(t *testing.T) {
 		return joinTaskIDs(approvals[0].reviews)
 	}, officeAgreed, headAgreed)
 
-	corrects := func(s *sample) { s.by = s.who.Actor() }
-	wrote := func(s *sample) { s.slip.entry.Actor = s.who.Actor() }
+	corrects := func(s *sample) { s.by = s.Who.Actor() }
+	wrote := func(s *sample) { s.slip.entry.Actor = s.Who.Actor() }
 	checked := func(s *sample) { s.stage.Options[0].Answer, s.task.Answer = procedure.Submit, procedure.Submit }
 	rule.gives("review decide", "both have agreed")
 	rule.gives("decide", "a refusal", answerIs(procedure.Return))
@@ -92,8 +92,8 @@ func TestWhichApproversConfirm(t *testing.T) {
 		return joinTaskIDs(s.selectApprovers(s.Loaded.Tasks))
 	}, officeAgreed, headAgreed)
 	officeChecks := func(s *sample) { s.stage.Reviews = []string{"amount"} }
-	headChecks := func(s *sample) { s.proc.Stages[1].Reviews = []string{"amount"} }
-	headOnlySigns := func(s *sample) { s.proc.Stages[1].Options = s.other.Options[:1] }
+	headChecks := func(s *sample) { s.Proc.Stages[1].Reviews = []string{"amount"} }
+	headOnlySigns := func(s *sample) { s.Proc.Stages[1].Options = s.other.Options[:1] }
 	noConsentOfHead := func(s *sample) { s.other.Answer = procedure.Submit }
 	rule.gives("decide", "the last consent")
 	rule.gives("review", "a later answer is no consent", noConsentOfHead)
@@ -105,7 +105,7 @@ func TestWhichApproversConfirm(t *testing.T) {
 	rule.gives("decide", "of a definition, the last check", officeChecks, headChecks, ofDefinition)
 	rule.gives("review decide", "a definition's check and consent", officeChecks, ofDefinition)
 	rule.gives("decide", "a decision supersedes its preparation", officeChecks, func(s *sample) {
-		s.proc.Stages[1].Decides = true
+		s.Proc.Stages[1].Decides = true
 	})
 	require.Empty(t, newSample().selectApprovers(nil))
 }
@@ -116,11 +116,11 @@ func TestWhoGetsACopyOfACorrection(t *testing.T) {
 		s.copyToAffected([]approval{{reviews: []record.Task{*s.task}}})
 		return len(s.Copies)
 	}, officeAgreed)
-	payee := func(s *sample) { s.proc.Payees, s.slip.field = []string{"payee"}, "payee" }
+	payee := func(s *sample) { s.Proc.Payees, s.slip.field = []string{"payee"}, "payee" }
 	paid := func(s *sample) { s.other.State, s.other.Answer = record.TaskDone, procedure.Paid }
 	rule.gives(1, "the approver")
 	rule.gives(0, "he confirms", func(s *sample) { s.Confirmers = []procedure.Confirmer{{Holder: s.task.Holder}} })
-	rule.gives(0, "he corrects", func(s *sample) { s.by = s.who.Actor() })
+	rule.gives(0, "he corrects", func(s *sample) { s.by = s.Who.Actor() })
 	rule.gives(0, "he is asked again", func(s *sample) { s.Rework = &procedure.Rework{Stages: []string{"review"}} })
 	rule.gives(1, "another is asked again", func(s *sample) {
 		s.Rework = &procedure.Rework{Stages: []string{"decide"}}
@@ -129,6 +129,6 @@ func TestWhoGetsACopyOfACorrection(t *testing.T) {
 	rule.gives(1, "nothing is paid yet", payee)
 	rule.gives(1, "the payee was right", paid)
 	rule.gives(1, "the other stage does not pay", payee, headAgreed, func(s *sample) {
-		s.proc.Stages[1].Options = s.other.Options[:1]
+		s.Proc.Stages[1].Options = s.other.Options[:1]
 	})
 }

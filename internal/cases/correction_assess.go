@@ -138,7 +138,7 @@ func (s *Service) assess(
 		return impact{}, err
 	}
 
-	currentAssessment.section = rules.OpenSection(currentAssessment.proc, currentAssessment.progress.History)
+	currentAssessment.section = rules.OpenSection(currentAssessment.Proc, currentAssessment.progress.History)
 	if rules.Trace != nil {
 		if consequences, err = currentAssessment.traceDefinition(ctx); err != nil {
 			return impact{}, err
@@ -168,7 +168,7 @@ func (s *Service) assess(
 	}
 	currentAssessment.Entries = append(currentAssessment.affectedEntries(), currentAssessment.Entries...)
 	currentAssessment.Monetary = slices.ContainsFunc(
-		slices.Concat(currentAssessment.proc.Amounts, currentAssessment.proc.Payees), currentAssessment.changes,
+		slices.Concat(currentAssessment.Proc.Amounts, currentAssessment.Proc.Payees), currentAssessment.changes,
 	)
 	err = currentAssessment.chooseConfirmers(ctx, consequences)
 	return currentAssessment.impact, err
@@ -249,7 +249,7 @@ func (a *assessment) assessEntry(ctx context.Context, e entry) error {
 	found := is.newFindings(was)
 	a.endedDoubts = record.AppendOnce(a.endedDoubts, filterDoubts(was.newFindings(is))...)
 	if slices.ContainsFunc(found, IsBlocking) {
-		wasToday, isToday, err := a.checkBoth(ctx, a.now)
+		wasToday, isToday, err := a.checkBoth(ctx, a.Now)
 		if err != nil {
 			return err
 		}
@@ -338,7 +338,7 @@ func (a *assessment) checkEntry(ctx context.Context, v variant, now time.Time) (
 	c.derived = c.sent
 	var refused []procedure.Finding
 	var err error
-	if complete := a.extension(a.proc).Complete; complete != nil && a.current.task.ID != "" {
+	if complete := a.ExtensionOf(a.Proc).Complete; complete != nil && a.current.task.ID != "" {
 		c.derived, refused, err = complete(ctx, a.Case, a.current.task, c.sent)
 	}
 	if err == nil {
@@ -358,9 +358,9 @@ func (a *assessment) checkEntry(ctx context.Context, v variant, now time.Time) (
 		return c, err
 	}
 	c.check.Findings = withUnitFindings(append(refused, c.check.Findings...), c.derived, a.filer().Actor,
-		a.who.Units(), false)
+		a.Who.Units(), false)
 	if a.current.task.ID == "" {
-		c.check.Derived = derivedAtFiling(a.proc, c.check.Derived)
+		c.check.Derived = derivedAtFiling(a.Proc, c.check.Derived)
 	}
 
 	c.derived, err = withDerivedFields(c.derived, c.check.Derived)
@@ -369,7 +369,7 @@ func (a *assessment) checkEntry(ctx context.Context, v variant, now time.Time) (
 
 // focus returns a stored form as the stage of the current entry sees it.
 func (a *assessment) focus(form json.RawMessage) json.RawMessage {
-	focused, _ := a.proc.Focus(a.current.task.Stage, a.current.task.Set, form, form)
+	focused, _ := a.Proc.Focus(a.current.task.Stage, a.current.task.Set, form, form)
 	return focused
 }
 
@@ -390,7 +390,7 @@ func (a *assessment) withDerivedChanges(was, is checkedEntry) json.RawMessage {
 	fields := slices.DeleteFunc(procedure.NewPatch(is.sent, is.derived).Members(), func(f string) bool {
 		return !slices.Contains(affected, f)
 	})
-	return a.proc.WithFocusedValues(a.current.task.Stage, a.current.task.Set, a.is.form, is.derived, fields)
+	return a.Proc.WithFocusedValues(a.current.task.Stage, a.current.task.Set, a.is.form, is.derived, fields)
 }
 
 // file returns the filing and the title that the current entry yields in a variant.
@@ -535,7 +535,7 @@ func (a *assessment) describeSteps(consequences []procedure.Consequence) {
 	}
 
 	for _, line := range a.Rework.Lines {
-		stage, isStage := a.proc.Stage(line)
+		stage, isStage := a.Proc.Stage(line)
 		switch {
 		case !isStage:
 		case a.progress.HasEntered(line):

@@ -110,7 +110,7 @@ func (a *assessment) findEffects(ctx context.Context) (effects procedure.Effects
 
 	deadlines, err := a.Reader.CaseDeadlines(ctx, a.Case.Number)
 	hasPassed := func(d record.Deadline) bool {
-		return d.Stopped == nil && !d.Deadline.Open && !d.Deadline.Due.After(a.now)
+		return d.Stopped == nil && !d.Deadline.Open && !d.Deadline.Due.After(a.Now)
 	}
 
 	mayRedate := (len(a.Fields) > 0 && !a.intake.Corrections.AreClerical(a.Fields)) ||
@@ -153,7 +153,7 @@ func (a *assessment) findHoldersOfRemoved(
 ) (holders []procedure.Confirmer, err error) {
 	for _, id := range removed {
 		t := a.findTask(id)
-		stage, _ := a.proc.Stage(t.Stage)
+		stage, _ := a.Proc.Stage(t.Stage)
 		post := t.Post()
 		if t.ID == "" || t.Added != "" || stage.MayBeOptional() || post.Role == procedure.Service || post.IsMissing() ||
 			post.IsHeldBy(a.by) {
@@ -227,7 +227,7 @@ func (a *assessment) keepPrivate(
 		}
 	}
 
-	hidden, err := a.proc.Hidden(stages)
+	hidden, err := a.Proc.Hidden(stages)
 	if err != nil || !slices.ContainsFunc(hidden, a.changes) {
 		return reviewer, err
 	}
@@ -290,12 +290,12 @@ func (s slip) replacesRequiredFile() bool {
 // changesApprovedPayee reports whether s replaces a payee or an account in a case that somebody has approved.
 func (a *assessment) changesApprovedPayee(s slip) bool {
 	wasEntered := slices.Contains(procedure.NewPatch(nil, a.casePast.form).Members(), s.field)
-	return slices.Contains(a.proc.Payees, s.field) && wasEntered && slices.ContainsFunc(a.Loaded.Tasks, a.isConsent)
+	return slices.Contains(a.Proc.Payees, s.field) && wasEntered && slices.ContainsFunc(a.Loaded.Tasks, a.isConsent)
 }
 
 // changesSettledAmount reports whether s is in an amount that an approval has set, or that has been paid.
 func (a *assessment) changesSettledAmount(s slip) bool {
-	isApproved := slices.Contains(a.proc.Amounts, s.field) && a.isConsent(s.entry.task)
+	isApproved := slices.Contains(a.Proc.Amounts, s.field) && a.isConsent(s.entry.task)
 	isPaid := s.entry.task.RecordsPayment() ||
 		slices.ContainsFunc(a.tasksAnsweredAfter(s.entry), record.Task.RecordsPayment)
 	return isApproved || (a.isMoney(s.field) && isPaid)
@@ -310,7 +310,7 @@ func (a *assessment) isToldToResident(s slip) bool {
 // isRelianceOfOthers reports whether t is the task of another post whose answer may rest on the form. A consultation
 // (Collect) does not count if its stage declares an empty Reviews.
 func (a *assessment) isRelianceOfOthers(t record.Task) bool {
-	stage, _ := a.proc.Stage(t.Stage)
+	stage, _ := a.Proc.Stage(t.Stage)
 	return !t.Post().IsHeldBy(a.by) &&
 		(stage.Sign != procedure.Collect || stage.Reviews == nil || len(stage.Reviews) > 0)
 }

@@ -48,7 +48,7 @@ func TestACorrectionNeedsASecondPersonOnceOthersHaveRelied(t *testing.T) {
 	rule.gives(true, "a letter changes", func(s *sample) { s.Letters = []procedure.IssuedLetter{{}} })
 	rule.gives(true, "a resident has entered it", func(s *sample) { s.slip.entry.Actor.Role = procedure.Resident })
 	rule.gives(true, "another post has answered", officeAgreed)
-	rule.gives(false, "only his own post has", officeAgreed, func(s *sample) { s.by = s.who.Actor() })
+	rule.gives(false, "only his own post has", officeAgreed, func(s *sample) { s.by = s.Who.Actor() })
 	rule.gives(false, "a clerical field", officeAgreed, func(s *sample) {
 		s.intake.Corrections.Clerical = []string{"amount"}
 	})
@@ -77,15 +77,15 @@ func TestWhichCorrectionsOfOnesOwnAnswerNeedASecondPerson(t *testing.T) {
 	rule.gives(true, "a required file", paid, opinion, wrongFile)
 	rule.gives(false, "the text beside it", paid, opinion)
 
-	payee := func(s *sample) { s.proc.Payees = []string{"payee"} }
+	payee := func(s *sample) { s.Proc.Payees = []string{"payee"} }
 	rule.gives(true, "an approved payee", payee, slipInReview("payee"))
 	rule.gives(false, "a payee that was left empty", payee, slipInReview("payee"), func(s *sample) {
 		s.casePast.form = []byte(`{}`)
 	})
 	rule.gives(false, "a payee before any approval", payee, answerIs(procedure.Submit), slipInReview("payee"))
 
-	amount := func(s *sample) { s.proc.Amounts = []string{"amount"} }
-	factor := func(s *sample) { s.proc.MoneyInputs = []string{"amount"} }
+	amount := func(s *sample) { s.Proc.Amounts = []string{"amount"} }
+	factor := func(s *sample) { s.Proc.MoneyInputs = []string{"amount"} }
 	paysLater := func(s *sample) { s.other.Holder, s.other.Answer = s.task.Holder, procedure.Paid }
 	rule.gives(true, "an amount that an approval has set", amount, slipInReview("amount"))
 	rule.gives(false, "one that was only entered", amount, answerIs(procedure.Submit), slipInReview("amount"))

@@ -52,7 +52,7 @@ func (p casePast) correctableDay(t record.Task) *CorrectableDay {
 // mayHaveMissedDay reports whether t is the last answer of a stage that is done outside the platform, and could have
 // named an earlier day because the step before it was entered late too.
 func (p casePast) mayHaveMissedDay(t record.Task) bool {
-	stage, _ := p.proc.Stage(t.Stage)
+	stage, _ := p.Proc.Stage(t.Stage)
 	option, _ := stage.Option(t.Answer)
 	if t.State != record.TaskDone || !option.OffPlatform || stage.DayField != "" || !p.takesEarlierDay(t, option) {
 		return false
@@ -193,7 +193,7 @@ func (p casePast) backdatesNotice(s slip) bool {
 	if s.day == nil || t.Answer != procedure.Publish {
 		return false
 	}
-	stage, _ := p.proc.Stage(t.Stage)
+	stage, _ := p.Proc.Stage(t.Stage)
 	option, _ := stage.Option(t.Answer)
 	return option.OffPlatform && s.day.Is.Before(answerDay(t))
 }

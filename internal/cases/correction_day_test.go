@@ -148,7 +148,7 @@ func TestTheSuperiorIsToldOfACorrectedDayThatMakesAnAnswerTimely(t *testing.T) {
 			require.NoError(t, err)
 
 			a := assessment{Service: w.service}
-			a.Case, a.proc = w.kase, w.grant
+			a.Case, a.Proc = w.kase, w.grant
 			a.by = procedure.Actor{User: "li", Unit: w.review().Holder.Unit, Role: w.review().Holder.Role}
 			a.slips = []slip{{day: day, entry: entry{task: *s.task}}}
 			a.Confirmers = c.confirmers

@@ -57,7 +57,7 @@ func (e entry) title() string {
 // loadPast reads the record of a case up to the event at which it was loaded.
 func (s *Service) loadPast(ctx context.Context, loaded Loaded) (p casePast, err error) {
 	p.Loaded = loaded
-	if p.intake, err = s.IntakeOf(ctx, loaded.proc); err != nil {
+	if p.intake, err = s.IntakeOf(ctx, loaded.Proc); err != nil {
 		return p, err
 	}
 
@@ -69,7 +69,7 @@ func (s *Service) loadPast(ctx context.Context, loaded Loaded) (p casePast, err 
 		rules.Finals = slices.Concat(rules.Finals, further)
 	}
 
-	if p.hidden, err = loaded.hiddenFields(); err != nil {
+	if p.hidden, err = loaded.HiddenFields(); err != nil {
 		return p, err
 	}
 	var erased bool
@@ -78,14 +78,14 @@ func (s *Service) loadPast(ctx context.Context, loaded Loaded) (p casePast, err 
 	}
 
 	if erased {
-		if p.erased, err = loaded.proc.Hidden(nil); err != nil {
+		if p.erased, err = loaded.Proc.Hidden(nil); err != nil {
 			return p, err
 		}
 	}
 
 	for i, e := range p.stored {
 		if i == 0 || e.CarriedForm() != nil {
-			p.stored[i].Fields = loaded.proc.WithTicksStated(e.Fields)
+			p.stored[i].Fields = loaded.Proc.WithTicksStated(e.Fields)
 		}
 	}
 
@@ -93,7 +93,7 @@ func (s *Service) loadPast(ctx context.Context, loaded Loaded) (p casePast, err 
 	p.form = procedure.FormBefore(p.events, loaded.Case.Seq+1)
 	p.progress.Form = p.form
 	p.progress.Events = p.stored
-	p.progress.Today = calendar.DateOf(loaded.now)
+	p.progress.Today = calendar.DateOf(loaded.Now)
 	if err := p.progress.Fold(p.stored, nil); err != nil {
 		return p, err
 	}
@@ -279,17 +279,17 @@ func hasRows(form json.RawMessage, field string, rows []json.RawMessage) bool {
 // isEnteredAt reports whether the author of the entry e is responsible for a field. The author of the filing is also
 // responsible for the fields of later stages that the filing already contains (Early, or inherited from a parent).
 func (p casePast) isEnteredAt(e entry, field string) bool {
-	if e.task.ID == "" && (slices.Contains(p.proc.Early, field) || p.isInherited(field)) {
+	if e.task.ID == "" && (slices.Contains(p.Proc.Early, field) || p.isInherited(field)) {
 		return slices.Contains(procedure.NewPatch(nil, e.Fields).Members(), field)
 	}
-	return p.proc.IsEnteredAt(e.task.Stage, field)
+	return p.Proc.IsEnteredAt(e.task.Stage, field)
 }
 
 // isInherited reports whether a field of a child case can only have come from its parent. That is so if people normally
 // type the field, but none of the case's entries so far could have set it.
 func (p casePast) isInherited(field string) bool {
-	isTyped := func(e entry) bool { return p.proc.IsEnteredAt(e.task.Stage, field) }
-	return p.Case.Parent != "" && p.proc.IsTyped(field) && !slices.ContainsFunc(p.entries, isTyped)
+	isTyped := func(e entry) bool { return p.Proc.IsEnteredAt(e.task.Stage, field) }
+	return p.Case.Parent != "" && p.Proc.IsTyped(field) && !slices.ContainsFunc(p.entries, isTyped)
 }
 
 // errNotEntered returns the refusal to correct a field that the system derives, or that a later stage fills in.
@@ -300,7 +300,7 @@ func (loaded Loaded) errNotEntered(field string) *procedure.Error {
 }
 
 func (loaded Loaded) fieldTitle(field string) string {
-	titles, _ := loaded.proc.Fields()
+	titles, _ := loaded.Proc.Fields()
 	return cmp.Or(titles[field], field)
 }
 
@@ -383,7 +383,7 @@ func (p casePast) correctorOf(e entry, title string) (procedure.Actor, *procedur
 
 	owners := p.ownersOf(e)
 	for _, post := range owners {
-		if by, holds := p.who.ActorFor(post, p.Case.Kind); holds {
+		if by, holds := p.Who.ActorFor(post, p.Case.Kind); holds {
 			return by, p.checkStageRecusal(by, e.task.Stage, post.Unit)
 		}
 	}

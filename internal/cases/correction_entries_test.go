@@ -61,7 +61,7 @@ func TestASlipBelongsToTheEntryThatBroughtTheValue(t *testing.T) {
 	}
 
 	rule := ruleOf(t, func(s *sample) string {
-		slips, err := s.findSlips([]byte(`{"amount":9}`), nil, func(e entry) bool { return s.holdsTask(e.task) })
+		slips, err := s.findSlips([]byte(`{"amount":9}`), nil, func(e entry) bool { return s.HoldsTask(e.task) })
 		if err != nil {
 			return procedure.AsError(err).Code
 		}
@@ -69,15 +69,15 @@ func TestASlipBelongsToTheEntryThatBroughtTheValue(t *testing.T) {
 	})
 
 	const one, two, none = `{"amount":1}`, `{"amount":2}`, `{}`
-	askedLater := func(s *sample) { s.proc.Stages[1].Asks = []string{"amount"} }
-	early := func(s *sample) { s.proc.Early = []string{"amount"} }
+	askedLater := func(s *sample) { s.Proc.Stages[1].Asks = []string{"amount"} }
+	early := func(s *sample) { s.Proc.Early = []string{"amount"} }
 	child := func(s *sample) { s.Case.Parent = "parent" }
 	rule.gives("filing", "kept by the review", entered(one, one))
 	rule.gives("review", "changed by it", entered(one, two))
 	rule.gives("review", "left out by the user too", entered(none, none))
 	rule.gives("filing", "left out by others", entered(none, none), asHead)
 	rule.gives("correction.not_entered", "computed", entered(one, one), child, func(s *sample) {
-		s.proc.Computed = []string{"amount"}
+		s.Proc.Computed = []string{"amount"}
 	})
 	rule.gives("correction.not_entered", "asked later", entered(one, one), askedLater)
 	rule.gives("filing", "proposed early", entered(one, one), askedLater, early)

@@ -143,7 +143,7 @@ func (a *assessment) writeListedWork(v variant, list procedure.Published, isDesc
 		return nil, nil
 	}
 
-	units := a.who.Units()
+	units := a.Who.Units()
 	work, err := a.intake.ListEntry(v.form, v.events, func(codes []string) ([]string, error) {
 		return slicex.Map(units.Successors(codes), func(code string) string { return units[code].Name }), nil
 	})
@@ -238,7 +238,7 @@ func (a *assessment) writeErratum() (string, error) {
 	if a.progress.Closing == nil {
 		return "", nil
 	}
-	private, err := a.proc.Hidden(nil)
+	private, err := a.Proc.Hidden(nil)
 	var sentences []string
 	for _, c := range a.describeChanges(procedure.FormBefore(a.stored, a.progress.Closing.Seq), a.is.form, private) {
 		if c.Was != "" && c.Now != "" && strings.Contains(a.Case.Result, c.Was) {

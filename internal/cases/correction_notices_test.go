@@ -164,7 +164,7 @@ func TestAResultThatQuotesAWrongValueGetsAnErratum(t *testing.T) {
 		require.NoError(t, err)
 		return erratum
 	}, corrects(`{"payee":"甲"}`, `{"payee":"乙"}`), func(s *sample) {
-		s.proc.Schema = []byte(`{"properties":{"payee":{"title":"收款人"},"phone":{}}}`)
+		s.Proc.Schema = []byte(`{"properties":{"payee":{"title":"收款人"},"phone":{}}}`)
 		s.Case.Result, s.progress.Closing = "已付给甲", &procedure.Closing{}
 		s.progress.Closing.Seq = 2
 	})

@@ -57,7 +57,7 @@ func (p casePast) answersWithOpinions() (answers []entry) {
 
 // filesOutsideForm returns the attachments of an answer that are not in a field of its form.
 func (p casePast) filesOutsideForm(answer procedure.Event) []string {
-	inForm := record.AppendAttachmentIDs(nil, p.proc.Attachments(procedure.FormBefore(p.stored, answer.Seq+1)))
+	inForm := record.AppendAttachmentIDs(nil, p.Proc.Attachments(procedure.FormBefore(p.stored, answer.Seq+1)))
 	return slices.DeleteFunc(slices.Clone(answer.Files), func(id string) bool { return slices.Contains(inForm, id) })
 }
 
@@ -107,9 +107,9 @@ func (s *Service) listCorrectableOpinions(ctx context.Context, p casePast) ([]Co
 // isPublicOpinion reports whether a notice may quote the opinion of the answer e.
 func (p casePast) isPublicOpinion(e entry) bool {
 	answer, _ := slicex.Find(p.progress.Answers, func(a procedure.TaskAnswer) bool { return a.Event.Seq == e.Seq })
-	stage, _ := p.proc.Stage(answer.Stage)
+	stage, _ := p.Proc.Stage(answer.Stage)
 	option, _ := stage.Option(answer.Answer)
-	isQuoted, _ := p.proc.PublicAnswers.Of(answer.Stage, option)
+	isQuoted, _ := p.Proc.PublicAnswers.Of(answer.Stage, option)
 	return isDecidingTask(e.task) && isQuoted
 }
 

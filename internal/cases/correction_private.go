@@ -11,10 +11,10 @@ import (
 
 // findRevealed returns the hidden fields that the user reads because they are the user's to correct.
 func (s *Service) findRevealed(ctx context.Context, p casePast) ([]string, error) {
-	if len(p.hidden) == 0 || p.proc.Definition == "" || p.isPartyToCase() || p.isUnrecorded {
+	if len(p.hidden) == 0 || p.Proc.Definition == "" || p.isPartyToCase() || p.isUnrecorded {
 		return nil, nil
 	}
-	version, err := s.Definitions.Published(ctx, p.proc.Kind, p.proc.Version)
+	version, err := s.Definitions.Published(ctx, p.Proc.Kind, p.Proc.Version)
 	if err != nil {
 		return nil, err
 	}

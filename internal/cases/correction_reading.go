@@ -18,7 +18,7 @@ func (loaded Loaded) isConfirming() bool {
 	}
 	return slices.ContainsFunc(loaded.Tasks, func(t record.Task) bool {
 		isOpen := t.Stage == procedure.ConfirmationStage && t.Unfinished() && isDecidingTask(t)
-		return isOpen && loaded.holdsTask(t) && loaded.checkTaskRecusal(t) == nil
+		return isOpen && loaded.HoldsTask(t) && loaded.checkTaskRecusal(t) == nil
 	})
 }
 
@@ -45,8 +45,8 @@ func (s *Service) previewForConfirmer(
 
 // addedFiles returns the ids of the files that a proposal adds to fields of the form.
 func (p casePast) addedFiles(proposal procedure.Event) (ids []string) {
-	former := p.proc.Attachments(p.form)
-	for _, paper := range p.proc.Attachments(proposal.Fields) {
+	former := p.Proc.Attachments(p.form)
+	for _, paper := range p.Proc.Attachments(proposal.Fields) {
 		if !slices.Contains(former, paper) {
 			ids = append(ids, paper.ID)
 		}
@@ -59,7 +59,7 @@ func (s *Service) isFileToConfirm(ctx context.Context, loaded Loaded, a record.A
 	if !loaded.isConfirming() {
 		return false, nil
 	}
-	whole, err := s.loadForReading(ctx, loaded.Case.Number) // loaded may lack the tasks of earlier entries
+	whole, err := s.LoadForReading(ctx, loaded.Case.Number) // loaded may lack the tasks of earlier entries
 	if err != nil {
 		return false, err
 	}

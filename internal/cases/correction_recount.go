@@ -26,7 +26,7 @@ type Recounts interface {
 // assessRecountRequest checks that the user may have the ballot of a request counted again, and returns what
 // follows from that.
 func (s *Service) assessRecountRequest(ctx context.Context, past casePast, in CorrectionRequest) (impact, error) {
-	recounts := s.extension(past.proc).Recounts
+	recounts := s.ExtensionOf(past.Proc).Recounts
 	if recounts == nil || len(in.Values) > 0 || len(in.Opinions) > 0 {
 		return impact{}, procedure.Invalidf("correction.ballot",
 			"重新计票仅适用于选举和罢免的计票单，且不得同时更正其他字段。")
@@ -40,7 +40,7 @@ func (s *Service) assessRecountRequest(ctx context.Context, past casePast, in Co
 
 // assessRecount returns what follows when by has the count sheets of a ballot entered again.
 func (s *Service) assessRecount(ctx context.Context, past casePast, ballot int, by procedure.Actor) (impact, error) {
-	confirmer, err := s.extension(past.proc).Recounts.RecountConfirmer(ctx, past.Case, ballot)
+	confirmer, err := s.ExtensionOf(past.Proc).Recounts.RecountConfirmer(ctx, past.Case, ballot)
 	if err != nil {
 		return impact{}, err
 	}
@@ -84,7 +84,7 @@ func (s *Service) correctByOrder(ctx context.Context, o OrderedRecount) error {
 	}
 
 	ctx = access.NewContext(ctx, who)
-	loaded, err := s.loadForReading(ctx, o.Case)
+	loaded, err := s.LoadForReading(ctx, o.Case)
 	if err != nil {
 		return err
 	}
@@ -106,7 +106,7 @@ func (s *Service) correctByOrder(ctx context.Context, o OrderedRecount) error {
 	}
 
 	impact.addTo(&a)
-	return requireDone(s.storeAndDeliver(ctx, idempotency.ForKey(o.Key), a.Case, nil, a.Command, a.Input))
+	return requireDone(s.StoreAndDeliver(ctx, idempotency.ForKey(o.Key), a.Case, nil, a.Command, a.Input))
 }
 
 // correctedFieldsOf returns what the event that proposes or makes a correction is about.

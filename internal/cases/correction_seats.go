@@ -128,7 +128,7 @@ func (a *assessment) findAvailable(ctx context.Context, post procedure.Holder) (
 // raises an incident.
 func (a *assessment) findAbove(ctx context.Context, post procedure.Holder, stage string) (procedure.Holder, error) {
 	seating := a.seatingOfConfirmers()
-	at, _ := a.proc.Stage(stage)
+	at, _ := a.Proc.Stage(stage)
 	seating.Above = at.EscalateTo
 	level := post.Role.Level()
 	hasOwnHead := level == procedure.Street || level == procedure.Department

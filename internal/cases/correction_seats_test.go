@@ -15,9 +15,9 @@ import (
 // correctionBy returns the assessment of a correction that a user proposes in his first post.
 func (w *workplace) correctionBy(t *testing.T, user string) *assessment {
 	t.Helper()
-	loaded, err := w.service.loadCurrent(w.as(t, user), grantNumber)
+	loaded, err := w.service.LoadCurrent(w.as(t, user), grantNumber)
 	require.NoError(t, err)
-	return &assessment{Service: w.service, casePast: casePast{Loaded: loaded}, impact: impact{by: loaded.who.Actor()}}
+	return &assessment{Service: w.service, casePast: casePast{Loaded: loaded}, impact: impact{by: loaded.Who.Actor()}}
 }
 
 func TestOnePersonConfirmsACorrectionOnce(t *testing.T) {

@@ -11,7 +11,7 @@ func TestOnlyReadableValuesAreCorrected(t *testing.T) {
 	t.Parallel()
 	table := func(s *sample) {
 		s.hidden = []string{"phone", "reports"}
-		s.proc.Tables = []procedure.Table{{Name: "reports", Stage: "review"}}
+		s.Proc.Tables = []procedure.Table{{Name: "reports", Stage: "review"}}
 		s.task.Set.Unit = "street"
 	}
 
@@ -34,7 +34,7 @@ func TestOnlyReadableValuesAreCorrected(t *testing.T) {
 	rule.gives(hidden, "not handed in", taskReopened)
 	rule.gives(hidden, "another post", asHead)
 	rule.gives(hidden, "recused", userIsParty)
-	rule.gives(hidden, "another stage's table", func(s *sample) { s.proc.Tables[0].Stage = "decide" })
+	rule.gives(hidden, "another stage's table", func(s *sample) { s.Proc.Tables[0].Stage = "decide" })
 }
 
 func TestTheProposingPostWithdrawsACorrection(t *testing.T) {
@@ -43,7 +43,7 @@ func TestTheProposingPostWithdrawsACorrection(t *testing.T) {
 		_, no := s.withdrawalOfCorrection()
 		return no == nil
 	})
-	proposes := func(s *sample) { s.Case.Correction = &procedure.PendingCorrection{By: s.who.Actor()} }
+	proposes := func(s *sample) { s.Case.Correction = &procedure.PendingCorrection{By: s.Who.Actor()} }
 	member := asUser("sun", "bureau", procedure.Member)
 	rule.gives(false, "none is pending")
 	rule.gives(true, "a colleague in the post", asFiler, proposes, asFilersColleague)

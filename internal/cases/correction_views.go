@@ -78,7 +78,7 @@ type CorrectionNoticePreview struct {
 
 // Corrections returns the fields of a case that can be corrected, and its corrections.
 func (s *Service) Corrections(ctx context.Context, number string) (*CorrectionsView, error) {
-	loaded, err := s.loadForReading(ctx, number)
+	loaded, err := s.LoadForReading(ctx, number)
 	if err != nil {
 		return nil, err
 	}
@@ -90,7 +90,7 @@ func (s *Service) Corrections(ctx context.Context, number string) (*CorrectionsV
 
 	view := CorrectionsView{
 		Fields:    past.correctableFields(),
-		HasSheets: s.extension(loaded.proc).Recounts != nil,
+		HasSheets: s.ExtensionOf(loaded.Proc).Recounts != nil,
 		Made:      []CorrectionRecord{},
 	}
 	if view.Opinions, err = s.listCorrectableOpinions(ctx, past); err != nil {
@@ -154,10 +154,10 @@ func (loaded Loaded) describeChanges(before, after json.RawMessage, hidden []str
 	if len(after) == 0 { // an answer without a form
 		return []procedure.ChangedValue{}
 	}
-	units := loaded.who.Units()
+	units := loaded.Who.Units()
 	before, _ = loaded.withOwnRows(withoutNames(before, loaded.withheld.Names), hidden) // stored forms are valid JSON
 	after, _ = loaded.withOwnRows(withoutNames(after, loaded.withheld.Names), hidden)
-	changes := loaded.proc.DescribeChanges(before, after, func(code string) string {
+	changes := loaded.Proc.DescribeChanges(before, after, func(code string) string {
 		return cmp.Or(units[code].Name, code)
 	})
 	return append([]procedure.ChangedValue{}, changes...)
@@ -166,12 +166,12 @@ func (loaded Loaded) describeChanges(before, after json.RawMessage, hidden []str
 // correctableFields returns the fields that some entry could have brought, in the order of their entries, without the
 // hidden ones. A field that is filled in for each unit or period is corrected in its table.
 func (p casePast) correctableFields() []CorrectableField {
-	titles, _ := p.proc.Fields()
+	titles, _ := p.Proc.Fields()
 	fields := []CorrectableField{}
 	seqs := map[string]int64{}
 	for _, name := range slices.Sorted(maps.Keys(titles)) {
 		entries := p.entriesOf(name)
-		isColumn := slices.ContainsFunc(p.proc.Tables, func(t procedure.Table) bool {
+		isColumn := slices.ContainsFunc(p.Proc.Tables, func(t procedure.Table) bool {
 			return slices.Contains(t.Fields, name)
 		})
 		if len(entries) == 0 || isColumn || (slices.Contains(p.hidden, name) && len(p.ownSets(name)) == 0) {
@@ -232,7 +232,7 @@ func (p casePast) entriesOf(field string) (written []entry) {
 func (s *Service) PreviewCorrection(
 	ctx context.Context, number string, in CorrectionRequest,
 ) (*CorrectionPreview, error) {
-	loaded, err := s.loadForReading(ctx, number)
+	loaded, err := s.LoadForReading(ctx, number)
 	if err != nil {
 		return nil, err
 	}

@@ -33,7 +33,7 @@ func TestWhichFieldsAreOfferedForCorrection(t *testing.T) {
 	rule.gives("amount:"+clerk+" payee:"+clerk, "another post is told whom to ask", asHead)
 	rule.gives("amount payee:nobody", "an erased value", func(s *sample) { s.erased = []string{"payee"} })
 	rule.gives("amount", "not the column of a table", func(s *sample) {
-		s.proc.Tables = []procedure.Table{{Fields: []string{"payee"}}}
+		s.Proc.Tables = []procedure.Table{{Fields: []string{"payee"}}}
 	})
 	rule.gives("amount payee", "the entry that has written a value owns it", func(s *sample) {
 		s.stage.EditsForm, s.stage.Writes = true, []string{"amount"}

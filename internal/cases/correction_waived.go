@@ -44,7 +44,7 @@ func (a *assessment) changesOnly(fields []string) bool {
 // might have changed the result, if a later entry no longer holds, or if a definition branches on a corrected field.
 func (a *assessment) hasOtherEffects(consequences []procedure.Consequence) bool {
 	isTraced := func(c procedure.Consequence) bool { return c.Rework != nil && a.intake.Corrections.Trace != nil }
-	changesMoney := a.Monetary || slices.ContainsFunc(a.proc.MoneyInputs, a.changes)
+	changesMoney := a.Monetary || slices.ContainsFunc(a.Proc.MoneyInputs, a.changes)
 	changesPath := a.AffectsResult || len(a.failures) > 0 || slices.ContainsFunc(consequences, isTraced)
 	return changesMoney || changesPath || a.risk != ""
 }
@@ -74,7 +74,7 @@ func (a *assessment) findDroppedVacancies(ctx context.Context) (found droppedVac
 			continue
 		}
 
-		stage, _ := a.proc.Stage(name)
+		stage, _ := a.Proc.Stage(name)
 		was, is := unitsIn(a.casePast.form, field), unitsIn(a.impact.form, field)
 		changesOtherwise := slices.ContainsFunc(is, func(unit string) bool { return !slices.Contains(was, unit) })
 		for _, unit := range slices.DeleteFunc(was, func(unit string) bool { return slices.Contains(is, unit) }) {

@@ -72,7 +72,7 @@ func (loaded Loaded) listClocksOfAnswers(t record.Task) []string {
 	clocks := []string{t.Clock}
 	for _, option := range t.Options {
 		for _, name := range option.Then {
-			if next, _ := loaded.proc.Stage(name); next.Clock != "" {
+			if next, _ := loaded.Proc.Stage(name); next.Clock != "" {
 				clocks = record.AppendOnce(clocks, next.Clock)
 			}
 		}

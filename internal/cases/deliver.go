@@ -36,10 +36,10 @@ func (s *Service) replayStoredCommand(ctx context.Context, call idempotency.Call
 	return s.deliver(ctx, *stored, nil)
 }
 
-// refuseOrReplay returns the result of the command that the same request has already stored, even a moment ago, and
+// RefuseOrReplay returns the result of the command that the same request has already stored, even a moment ago, and
 // resends it if it is pending. If there is none, it returns why, the error from validating the action a, and may save
 // a's input (see saveDraftOnRefusal). A valid action needs no such lookup: storing it finds the duplicate.
-func (s *Service) refuseOrReplay(
+func (s *Service) RefuseOrReplay(
 	ctx context.Context, call idempotency.Call, a Prepared, why error,
 ) (*ActionResult, error) {
 	if out, err := s.replayStoredCommand(ctx, call); out != nil || err != nil {
@@ -101,8 +101,8 @@ func (s *Service) Store(ctx context.Context, call idempotency.Call, c record.Com
 	return &stored, nil
 }
 
-// storeAndDeliver stores a command with the user's input, sends it to the workflow and returns the result.
-func (s *Service) storeAndDeliver(
+// StoreAndDeliver stores a command with the user's input, sends it to the workflow and returns the result.
+func (s *Service) StoreAndDeliver(
 	ctx context.Context, call idempotency.Call, kase record.Case, t *record.Task, c procedure.Command, w input,
 ) (*ActionResult, error) {
 	stored, err := s.storeWithInput(ctx, call, kase, t, c, w)

@@ -38,7 +38,7 @@ func (s *Service) Desk(ctx context.Context, number string) (Desk, error) {
 		if !t.Unfinished() {
 			continue
 		}
-		stage, _ := loaded.proc.Stage(t.Stage)
+		stage, _ := loaded.Proc.Stage(t.Stage)
 		open := OpenTask{Task: t, Next: stage.Next, Mine: loaded.answersTask(t)}
 		open.Preparable = loaded.signerForTask(t) != nil
 		for _, option := range t.Answers() {

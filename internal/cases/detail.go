@@ -91,7 +91,7 @@ func (b *detailBuilder) load(ctx context.Context, current bool) error {
 	}
 
 	b.loaded.Case = noted[0]
-	b.loaded.Case.NameState(b.loaded.proc)
+	b.loaded.Case.NameState(b.loaded.Proc)
 	b.latest = b.loaded.withoutSuperseded()
 	return nil
 }
@@ -105,9 +105,9 @@ func (b *detailBuilder) addCase(ctx context.Context) error {
 		Copies:    []record.Copy{},
 		Abridged:  b.abridged,
 		Stages:    b.loaded.stages,
-		Actions:   actionViews(removeOperatorActions(b.latest.allActions(), b.loaded.who)),
+		Actions:   actionViews(removeOperatorActions(b.latest.allActions(), b.loaded.Who)),
 		Tasks:     []TaskView{},
-		ReadsOnly: b.loaded.who.ReadsOnly(),
+		ReadsOnly: b.loaded.Who.ReadsOnly(),
 	}
 
 	if err := b.service.proposeLateReason(ctx, b.loaded, b.detail.Actions); err != nil {
@@ -179,14 +179,14 @@ func (b *detailBuilder) addDeadlinesAndWaits(ctx context.Context) error {
 		tasks := slices.Concat(datedBack, tasksByClock[deadline.Clock])
 
 		view := b.service.deadlineView(deadline, b.calendar)
-		view.StateName = deadline.StateName(waits, tasks, b.loaded.now)
+		view.StateName = deadline.StateName(waits, tasks, b.loaded.Now)
 		b.detail.Deadlines = append(b.detail.Deadlines, view)
 	}
 
 	if err := b.service.rewordChildWaits(ctx, b.waits); err != nil {
 		return err
 	}
-	b.detail.Waits = waitViews(b.loaded.proc, b.waits, b.service.Clock.Now())
+	b.detail.Waits = waitViews(b.loaded.Proc, b.waits, b.service.Clock.Now())
 	return nil
 }
 
@@ -201,7 +201,7 @@ func (b *detailBuilder) addNotices(ctx context.Context) error {
 		return err
 	}
 
-	displaysHaveEnded := b.loaded.proc.Definition != "" && !b.loaded.Case.State.Open()
+	displaysHaveEnded := b.loaded.Proc.Definition != "" && !b.loaded.Case.State.Open()
 	for i := range b.detail.Notices {
 		notice := &b.detail.Notices[i]
 		if notice.MayObject && displaysHaveEnded {
@@ -250,7 +250,7 @@ func (b *detailBuilder) addNotesAndHead(ctx context.Context) error {
 
 // addFamily adds the linked cases, and names in the hints of actions the open children that would end with the case.
 func (b *detailBuilder) addFamily(ctx context.Context) error {
-	family, err := b.service.LoadFamily(ctx, b.loaded.who.Scope, b.number)
+	family, err := b.service.LoadFamily(ctx, b.loaded.Who.Scope, b.number)
 	if err != nil {
 		return err
 	}
@@ -273,7 +273,7 @@ func (b *detailBuilder) addFamily(ctx context.Context) error {
 
 // applyExtension lets the procedure's feature add to the detail.
 func (b *detailBuilder) applyExtension(ctx context.Context) error {
-	add := b.service.extension(b.loaded.proc).Detail
+	add := b.service.ExtensionOf(b.loaded.Proc).Detail
 	if add == nil {
 		return nil
 	}
@@ -283,7 +283,7 @@ func (b *detailBuilder) applyExtension(ctx context.Context) error {
 // applyHiddenFields removes the fields that the user may not read, and the hash that covers them. It adds the warnings
 // that the user may read.
 func (b *detailBuilder) applyHiddenFields(ctx context.Context) error {
-	hidden, err := b.loaded.hiddenFields()
+	hidden, err := b.loaded.HiddenFields()
 	if err != nil {
 		return err
 	}
@@ -357,15 +357,15 @@ func (s *Service) procedureHead(ctx context.Context, loaded Loaded) ProcedureHea
 	return ProcedureHead{
 		Kind:     loaded.Case.Kind,
 		Name:     loaded.Case.KindName,
-		Stages:   loaded.proc.ForClients().Stages,
-		Board:    loaded.proc.Board,
+		Stages:   loaded.Proc.ForClients().Stages,
+		Board:    loaded.Proc.Board,
 		Lists:    intake.Publishes != nil,
-		Compares: intake.Alike != nil || countsCases(loaded.proc),
+		Compares: intake.Alike != nil || countsCases(loaded.Proc),
 		Slip:     s.MayIssueSlip(ctx, loaded) == nil,
-		Refuses:  loaded.proc.Refuses,
-		Planned:  intake.PlanDays != nil && loaded.proc.Board == "",
-		Clerks:   loaded.proc.HasClerks(),
-		Defined:  loaded.proc.Definition != "",
+		Refuses:  loaded.Proc.Refuses,
+		Planned:  intake.PlanDays != nil && loaded.Proc.Board == "",
+		Clerks:   loaded.Proc.HasClerks(),
+		Defined:  loaded.Proc.Definition != "",
 	}
 }
 

@@ -88,7 +88,7 @@ func TestUntilWhenANoticeTakesObjections(t *testing.T) {
 	defined := func(w *workplace) { w.grant.Definition = "digest" }
 	running := display{isOpen: true, mayObject: true, left: "今天到期"}
 	rule := serviceRuleOf(t, func(w *workplace) (display, error) {
-		page := detailBuilder{service: w.service, loaded: Loaded{proc: w.grant, Case: w.kase}, detail: &CaseDetail{}}
+		page := detailBuilder{service: w.service, loaded: Loaded{Proc: w.grant, Case: w.kase}, detail: &CaseDetail{}}
 		require.NoError(t, page.addNotices(w.as(t, "li")))
 		notice := page.detail.Notices[0]
 		assert.True(t, notice.CaseVisible)

@@ -44,8 +44,8 @@ func (s *Service) DocumentKind(key string) (document.Kind, error) {
 
 // loadDocumentCase returns the data from which a case's documents are filled, without what the user may not read.
 func (s *Service) loadDocumentCase(ctx context.Context, loaded Loaded) (c document.Case, err error) {
-	c = document.Case{Case: loaded.Case, Procedure: loaded.proc, Tasks: loaded.Tasks, Units: loaded.who.Units()}
-	if c.Hidden, err = loaded.hiddenFields(); err != nil {
+	c = document.Case{Case: loaded.Case, Procedure: loaded.Proc, Tasks: loaded.Tasks, Units: loaded.Who.Units()}
+	if c.Hidden, err = loaded.HiddenFields(); err != nil {
 		return c, err
 	}
 
@@ -86,7 +86,7 @@ func (s *Service) loadDocumentCase(ctx context.Context, loaded Loaded) (c docume
 		return c, err
 	}
 	for i, n := range c.Notices {
-		c.Notices[i] = s.displayedNotice(loaded.proc, n)
+		c.Notices[i] = s.displayedNotice(loaded.Proc, n)
 	}
 
 	return c, nil
@@ -102,7 +102,7 @@ func (s *Service) visitReadableDocuments(
 		return err
 	}
 
-	ctx = loaded.scopedContext(ctx)
+	ctx = loaded.ScopedContext(ctx)
 	for _, k := range s.DocumentKinds {
 		if !k.Serves(c.Kind) {
 			continue
@@ -126,7 +126,7 @@ func (s *Service) visitReadableDocuments(
 
 // Documents lists the documents (文书) of a case that the user may read, including those that do not exist yet.
 func (s *Service) Documents(ctx context.Context, number string) ([]DocumentView, error) {
-	loaded, err := s.loadForReading(ctx, number)
+	loaded, err := s.LoadForReading(ctx, number)
 	if err != nil {
 		return nil, err
 	}
@@ -190,7 +190,7 @@ func (s *Service) FillDocuments(ctx context.Context, key string, choice Document
 	var missing error = procedure.Errorf(procedure.NotFound, "document.not_found",
 		"未找到该%s，请在办件的「文件」中重新选择。", k.Title)
 	for _, number := range choice.Cases {
-		loaded, err := s.loadForReading(ctx, number)
+		loaded, err := s.LoadForReading(ctx, number)
 		if err != nil {
 			return nil, err
 		}
@@ -223,7 +223,7 @@ func (s *Service) FillDocuments(ctx context.Context, key string, choice Document
 
 	p := s.newPrinter(k, choice.Current)
 	for _, d := range all {
-		if err := p.addDocument(d.loaded.scopedContext(ctx), d.loaded.Case, d.Document); err != nil {
+		if err := p.addDocument(d.loaded.ScopedContext(ctx), d.loaded.Case, d.Document); err != nil {
 			return nil, err
 		}
 
@@ -250,14 +250,14 @@ func (s *Service) listDocuments(
 	}
 	c, err := s.loadDocumentCase(ctx, loaded)
 	if err == nil {
-		err = k.Allows(loaded.scopedContext(ctx), c)
+		err = k.Allows(loaded.ScopedContext(ctx), c)
 	}
 	if err != nil {
 		return nil, nil, err
 	}
 
 	c.Filter = filter
-	found, err := k.List(loaded.scopedContext(ctx), c)
+	found, err := k.List(loaded.ScopedContext(ctx), c)
 	return found, c.Form, err
 }
 
@@ -282,7 +282,7 @@ func (s *Service) archiveDocuments(ctx context.Context, loaded Loaded, list *Arc
 			Link: urlpath.API + "/documents/" + k.Key + "/docx?" + query.Encode(),
 			Content: func(ctx context.Context) ([]byte, error) {
 				p := s.newPrinter(k, false)
-				if err := p.addDocument(loaded.scopedContext(ctx), loaded.Case, d); err != nil {
+				if err := p.addDocument(loaded.ScopedContext(ctx), loaded.Case, d); err != nil {
 					return nil, err
 				}
 				return p.Word(), nil

@@ -19,10 +19,10 @@ import (
 // This file fills templates with the data of a case to produce its printable documents. Districts have their own
 // versions of the templates, so a document normally uses the version that was in force on its date.
 
-// scopedContext returns a context whose principal has only the posts that see the case. Routes that name
+// ScopedContext returns a context whose principal has only the posts that see the case. Routes that name
 // several cases need it.
-func (loaded Loaded) scopedContext(ctx context.Context) context.Context {
-	return access.NewContext(ctx, loaded.who)
+func (loaded Loaded) ScopedContext(ctx context.Context) context.Context {
+	return access.NewContext(ctx, loaded.Who)
 }
 
 // printer fills documents of one kind into a file, and opens each version of a template once.

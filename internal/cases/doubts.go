@@ -27,8 +27,8 @@ func filterDoubts(found []procedure.Finding) []procedure.Finding {
 
 // loadDoubts returns the entries of a case that have raised or ended doubts, without the doubts about hidden fields.
 func (s *Service) loadDoubts(ctx context.Context, loaded Loaded, hidden []string) ([]record.DoubtedAnswer, error) {
-	canPay := slices.ContainsFunc(loaded.proc.Stages, procedure.Stage.CanPay)
-	if loaded.proc.Definition != "" && !canPay { // its only doubts, of invoices, are judged anew
+	canPay := slices.ContainsFunc(loaded.Proc.Stages, procedure.Stage.CanPay)
+	if loaded.Proc.Definition != "" && !canPay { // its only doubts, of invoices, are judged anew
 		return nil, nil
 	}
 
@@ -101,7 +101,7 @@ func (s *Service) isEntryReplaced(ctx context.Context, loaded Loaded, entry reco
 	}
 
 	task := loaded.findTask(entry.Task)
-	stage, _ := loaded.proc.Stage(task.Stage)
+	stage, _ := loaded.Proc.Stage(task.Stage)
 	isApplication := entry.Type == procedure.CaseStarted || (entry.Amends && rewritesApplication(stage))
 	if !isApplication {
 		return task.ID == "" || loaded.lastAnswered(task.Stage).ID != task.ID, nil

@@ -114,7 +114,7 @@ func (s *Service) completeTaskView(ctx context.Context, loaded Loaded, v TaskVie
 		return v, err
 	}
 
-	if v.Unfinished() && loaded.holdsTask(v.Task) {
+	if v.Unfinished() && loaded.HoldsTask(v.Task) {
 		if v.Preparation, err = s.loadPreparedAnswer(ctx, loaded, v.Task); err != nil {
 			return v, err
 		}
@@ -126,16 +126,16 @@ func (s *Service) completeTaskView(ctx context.Context, loaded Loaded, v TaskVie
 	}
 
 	var locked []string
-	if lockedFields := s.Intakes[loaded.proc.Kind].LockedFields; lockedFields != nil {
+	if lockedFields := s.Intakes[loaded.Proc.Kind].LockedFields; lockedFields != nil {
 		if locked, err = lockedFields(ctx, loaded.Case.Number, v.Stage); err != nil {
 			return v, err
 		}
 	}
-	if v.Stage == loaded.proc.Clerks.NamedAt && len(loaded.clerks) > 0 {
+	if v.Stage == loaded.Proc.Clerks.NamedAt && len(loaded.clerks) > 0 {
 		locked = append(locked, procedure.ClerksField)
 	}
 
-	if v.UI, err = loaded.proc.Layout(v.Stage, locked...); err != nil {
+	if v.UI, err = loaded.Proc.Layout(v.Stage, locked...); err != nil {
 		return v, err
 	}
 	if v.Kept, err = s.loadAnswerDraft(ctx, v.ID); err != nil {

@@ -17,9 +17,9 @@ func TestWhoMayDoADuty(t *testing.T) {
 	named := []procedure.Holder{{Unit: "street", Role: procedure.StreetOffice, User: "li"}}
 	may := func(d awaited.Duty) sampleRule[bool] {
 		d.Kind = "grant"
-		return ruleOf(t, func(s *sample) bool { return findOwnHolder(s.who, d) == 0 })
+		return ruleOf(t, func(s *sample) bool { return findOwnHolder(s.Who, d) == 0 })
 	}
-	onlyGrants := func(s *sample) { s.who.Represents[0].Kinds = []procedure.Kind{"grant"} }
+	onlyGrants := func(s *sample) { s.Who.Represents[0].Kinds = []procedure.Kind{"grant"} }
 	may(awaited.Duty{Holders: office}).gives(true, "the post")
 	may(awaited.Duty{Holders: office}).gives(false, "another post", asHead)
 	may(awaited.Duty{Holders: office}).gives(true, "a deputy for the procedure", asDeputy, onlyGrants)

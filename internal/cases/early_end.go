@@ -23,7 +23,7 @@ type withdrawalState struct {
 // loadWithdrawalState reads nothing unless the user is the applicant of a case that is still to be withdrawn.
 func (s *Service) loadWithdrawalState(ctx context.Context, loaded Loaded) (state withdrawalState, _ error) {
 	c := loaded.Case
-	if loaded.proc.WorkAcceptance == nil || !c.State.Open() || c.WithdrawnAt != nil {
+	if loaded.Proc.WorkAcceptance == nil || !c.State.Open() || c.WithdrawnAt != nil {
 		return state, nil
 	}
 	_, isApplicant := loaded.applicantActor()
@@ -38,7 +38,7 @@ func (s *Service) loadWithdrawalState(ctx context.Context, loaded Loaded) (state
 
 	waits, err := s.Lists.OpenWaits(ctx, []string{c.Number})
 	state.awaitsStart = slices.ContainsFunc(waits, func(w record.Wait) bool {
-		return loaded.proc.Beginnings[w.What] != ""
+		return loaded.Proc.Beginnings[w.What] != ""
 	})
 	state.hasEnded = slices.ContainsFunc(waits, func(w record.Wait) bool {
 		return w.What == procedure.AwaitsLastReports
@@ -50,12 +50,12 @@ func (s *Service) loadWithdrawalState(ctx context.Context, loaded Loaded) (state
 // so a form that cannot be read is no error: the case must still open.
 func (s *Service) wouldAwaitPayment(ctx context.Context, loaded Loaded) bool {
 	findDebt := s.Intakes[loaded.Case.Kind].FindDebt
-	if !loaded.proc.SettlesFirst || findDebt == nil {
+	if !loaded.Proc.SettlesFirst || findDebt == nil {
 		return false
 	}
 
 	open := slicex.FilterMap(loaded.Tasks, func(t record.Task) (string, bool) { return t.Stage, t.Unfinished() })
-	end := procedure.Interruption{Case: loaded.Case.Number, Day: calendar.DateOf(loaded.now), Dropped: open}
+	end := procedure.Interruption{Case: loaded.Case.Number, Day: calendar.DateOf(loaded.Now), Dropped: open}
 	debt, err := findDebt(ctx, end)
 	return err == nil && debt != nil
 }
@@ -63,11 +63,11 @@ func (s *Service) wouldAwaitPayment(ctx context.Context, loaded Loaded) bool {
 // findTerminationGround returns procedure.GroundDelisted if the case's work has left the list, and otherwise "". The
 // case then ends as if the revision had ended it, and what it owes stays owed.
 func (s *Service) findTerminationGround(ctx context.Context, loaded Loaded) (string, error) {
-	if loaded.proc.WorkAcceptance == nil {
+	if loaded.Proc.WorkAcceptance == nil {
 		return "", nil
 	}
 
-	unlisted, err := s.Lists.UnlistedCases(ctx, calendar.DateOf(loaded.now))
+	unlisted, err := s.Lists.UnlistedCases(ctx, calendar.DateOf(loaded.Now))
 	if slices.ContainsFunc(unlisted, func(c record.Case) bool { return c.Number == loaded.Case.Number }) {
 		return procedure.GroundDelisted, nil
 	}

@@ -44,7 +44,7 @@ func (loaded Loaded) emergencyActions() []Action {
 	o := loaded.caseAction(procedure.ActExtend, needs, next+rule)
 	o.Label = "延长补办时限"
 
-	if by, isSecretary := loaded.secretaryActor(); isSecretary && !loaded.who.Has(procedure.Operator) {
+	if by, isSecretary := loaded.secretaryActor(); isSecretary && !loaded.Who.Has(procedure.Operator) {
 		o.Irrelevant = false
 		o = o.withRefusal(loaded.checkStageRecusal(by, loaded.secretariat.Stage, ""))
 	}

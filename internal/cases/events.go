@@ -14,7 +14,7 @@ import (
 // Events returns up to limit events of a case after afterSeq, each with its sentence and without what the
 // user may not read.
 func (s *Service) Events(ctx context.Context, number string, afterSeq int64, limit int) ([]EventView, error) {
-	loaded, err := s.loadCurrent(ctx, number)
+	loaded, err := s.LoadCurrent(ctx, number)
 	if err != nil {
 		return nil, err
 	}
@@ -27,7 +27,7 @@ func (s *Service) Events(ctx context.Context, number string, afterSeq int64, lim
 		return nil, err
 	}
 
-	hidden, err := loaded.hiddenFields()
+	hidden, err := loaded.HiddenFields()
 	if err != nil {
 		return nil, err
 	}
@@ -40,7 +40,7 @@ func (s *Service) Events(ctx context.Context, number string, afterSeq int64, lim
 	if err != nil {
 		return nil, err
 	}
-	units := loaded.who.Units()
+	units := loaded.Who.Units()
 	doubts, err := s.doubtsByEvent(ctx, loaded, hidden)
 	if err != nil {
 		return nil, err
@@ -108,7 +108,7 @@ func (s *Service) addNamedTasks(ctx context.Context, loaded Loaded, events []pro
 		if json.Unmarshal(e.Data, &p) != nil || p.Task == "" || loaded.findTask(p.Task).ID != "" {
 			continue
 		}
-		t, err := s.Reader.Task(ctx, loaded.who.Scope, p.Task)
+		t, err := s.Reader.Task(ctx, loaded.Who.Scope, p.Task)
 		if err == nil {
 			loaded.Tasks = append(loaded.Tasks, loaded.redactTask(t))
 		} else if !procedure.IsNotFound(err) { // the id may be that of a copy
@@ -141,12 +141,12 @@ func (loaded Loaded) describeEventTask(e procedure.Event) string {
 // Verify recomputes a case's hash chain from its first event, and returns where it is broken. The last hash is omitted
 // if the user may not read all that it covers.
 func (s *Service) Verify(ctx context.Context, number string) (*Verification, error) {
-	loaded, err := s.loadForReading(ctx, number)
+	loaded, err := s.LoadForReading(ctx, number)
 	if err != nil {
 		return nil, err
 	}
 
-	hidden, err := loaded.hiddenFields()
+	hidden, err := loaded.HiddenFields()
 	if err != nil {
 		return nil, err
 	}

@@ -38,19 +38,19 @@ type Export struct {
 // user. It refuses if any other field is hidden from the user, even an erased one, because hashes made by earlier
 // program versions can confirm a guess.
 func (s *Service) Exportable(ctx context.Context, number string) (Export, error) {
-	loaded, err := s.loadForReading(ctx, number)
+	loaded, err := s.LoadForReading(ctx, number)
 	if err != nil {
 		return Export{}, err
 	}
 
 	x := Export{Case: loaded.Case, reader: loaded}
-	if x.hidden, err = loaded.hiddenFields(); err != nil {
+	if x.hidden, err = loaded.HiddenFields(); err != nil {
 		return Export{}, err
 	}
 
-	titles, _ := loaded.proc.Fields()
+	titles, _ := loaded.Proc.Fields()
 	for _, field := range x.hidden {
-		if !slices.Contains(loaded.proc.Computed, field) {
+		if !slices.Contains(loaded.Proc.Computed, field) {
 			return Export{}, procedure.Errorf(procedure.Forbidden, "archive.hidden",
 				"本办件含有您的岗位无权查看的保密字段（包括已到期删除的），您无法导出。请由%s导出档案。",
 				strings.Join(loaded.exporterNames(), "、"))
@@ -90,9 +90,9 @@ func (s *Service) Exportable(ctx context.Context, number string) (Export, error)
 	}
 	x.Sensitive = append(loaded.listSensitiveTexts(events), subjects...)
 
-	private, err := loaded.proc.Private()
+	private, err := loaded.Proc.Private()
 	x.Private = slices.Sorted(maps.Keys(private))
-	for _, withheld := range loaded.proc.Withheld.Names {
+	for _, withheld := range loaded.Proc.Withheld.Names {
 		if withheld.IsChoice {
 			x.Private = append(x.Private, withheld.Column, withheld.Table+"."+withheld.Column)
 		}
@@ -113,7 +113,7 @@ func (s *Service) listSubjects(ctx context.Context, x Export) (names []string, _
 	for _, version := range append(filing.Versions, record.FormVersion{Form: filing.Form}) {
 		var form any
 		_ = json.Unmarshal(version.Form, &form) // an absent form names nobody
-		for _, path := range x.reader.proc.Subjects {
+		for _, path := range x.reader.Proc.Subjects {
 			names = append(names, listTextsAt(form, strings.Split(path, "."))...)
 		}
 	}
@@ -171,7 +171,7 @@ func (x Export) Event(e procedure.Event) (procedure.Event, error) {
 
 // Sentence returns the Chinese sentence that describes a result of Event.
 func (x Export) Sentence(e procedure.Event) string {
-	text, _ := x.reader.who.Units().Sentence(x.posts.applyToEvent(e))
+	text, _ := x.reader.Who.Units().Sentence(x.posts.applyToEvent(e))
 	return text
 }
 
@@ -181,9 +181,9 @@ func (loaded Loaded) exporterNames() (names []string) {
 		names = append(names, "发起单位")
 	}
 	for _, t := range loaded.Tasks {
-		stage, known := loaded.proc.Stage(t.Stage)
+		stage, known := loaded.Proc.Stage(t.Stage)
 		name := "办理「" + stage.Title + "」的岗位"
-		if hidden, _ := loaded.proc.Hidden([]string{t.Stage}); known && len(hidden) == 0 &&
+		if hidden, _ := loaded.Proc.Hidden([]string{t.Stage}); known && len(hidden) == 0 &&
 			!slices.Contains(names, name) {
 			names = append(names, name)
 		}

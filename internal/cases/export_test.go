@@ -12,9 +12,9 @@ func TestAnExportedEventLosesWhatIsWithheldAndItsHashes(t *testing.T) {
 	t.Parallel()
 	s := newSample()
 	asHead(s)
-	s.proc.Withheld.Opinions = []procedure.PrivateOpinion{{Stage: "review"}}
+	s.Proc.Withheld.Opinions = []procedure.PrivateOpinion{{Stage: "review"}}
 
-	s.withheld = s.proc.Withheld
+	s.withheld = s.Proc.Withheld
 	answer := eventWithData(t, procedure.TaskAnswered, procedure.Answered{Task: "review", Stage: "review"})
 	answer.Note = "secret"
 	for name, c := range map[string]struct {

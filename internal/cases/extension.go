@@ -114,8 +114,8 @@ type FirstStep struct {
 	Link  string `json:"link" doc:"the page of the console on which the step is taken"`
 }
 
-// extension returns the extension that serves a procedure, or the zero Extension.
-func (s *Service) extension(p procedure.Procedure) Extension {
+// ExtensionOf returns the extension that serves a procedure, or the zero Extension.
+func (s *Service) ExtensionOf(p procedure.Procedure) Extension {
 	if i := slices.IndexFunc(s.Extensions, func(e Extension) bool { return e.Serves(p) }); i >= 0 {
 		return s.Extensions[i]
 	}
@@ -169,7 +169,7 @@ func (s *Service) LoadFamily(ctx context.Context, scope record.Scope, number str
 // followInModule calls Extension.Follow for an open case, and returns the case as it is afterwards.
 func (s *Service) followInModule(ctx context.Context, c record.Case) (record.Case, error) {
 	p, _ := s.Procedure(c.Kind)
-	follow := s.extension(p).Follow
+	follow := s.ExtensionOf(p).Follow
 	if follow == nil || !c.State.Open() {
 		return c, nil
 	}
@@ -185,7 +185,7 @@ func (s *Service) followInModule(ctx context.Context, c record.Case) (record.Cas
 func (s *Service) loadBlockers(
 	ctx context.Context, p procedure.Procedure, tasks []record.Task,
 ) (map[string]map[procedure.Answer]Blocker, error) {
-	ofModule := s.extension(p).Blockers
+	ofModule := s.ExtensionOf(p).Blockers
 	refusedAnswers := s.Intakes[p.Kind].RefusedAnswers
 	all := map[string]map[procedure.Answer]Blocker{}
 	for _, t := range tasks {

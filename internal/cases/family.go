@@ -248,7 +248,7 @@ func (s *Service) childTitles(ctx context.Context, loaded Loaded, events []proce
 	if !slices.ContainsFunc(events, func(e procedure.Event) bool { return childNumber(e) != "" }) {
 		return nil, nil
 	}
-	family, err := s.Reader.Family(ctx, loaded.who.Scope, loaded.Case.Number)
+	family, err := s.Reader.Family(ctx, loaded.Who.Scope, loaded.Case.Number)
 	if family == nil {
 		return nil, err
 	}

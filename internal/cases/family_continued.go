@@ -80,7 +80,7 @@ func (s *Service) submitRepeatedAnswer(ctx context.Context, r procedure.Repetiti
 // copyAttachments stores a copy of each attachment in the user's name and returns the new ids, since an attachment
 // belongs to one case.
 func (s *Service) copyAttachments(ctx context.Context, ids []string) (copies []string, err error) {
-	files, err := s.loadAttachments(ctx, ids)
+	files, err := s.LoadAttachments(ctx, ids)
 	if err != nil {
 		return nil, err
 	}

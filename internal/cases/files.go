@@ -13,7 +13,7 @@ import (
 	"gongzhi/internal/record"
 )
 
-func (s *Service) loadAttachments(ctx context.Context, ids []string) ([]record.Attachment, error) {
+func (s *Service) LoadAttachments(ctx context.Context, ids []string) ([]record.Attachment, error) {
 	if len(ids) == 0 {
 		return []record.Attachment{}, nil
 	}
@@ -46,7 +46,7 @@ func (s *Service) SaveUpload(ctx context.Context, name, kind string, content []b
 // copyUploads returns ids with a new copy in the place of each file that belongs to no case yet. A file belongs to one
 // case, so each case of a batch gets its own, and the upload stays free for the next. Copies share their content.
 func (s *Service) copyUploads(ctx context.Context, ids []string) ([]string, error) {
-	files, err := s.loadAttachments(ctx, ids)
+	files, err := s.LoadAttachments(ctx, ids)
 	if err != nil {
 		return nil, err
 	}
@@ -95,7 +95,7 @@ func (s *Service) UsableFiles(ctx context.Context, ids []string) ([]record.Attac
 // usableFilesInCase is UsableFiles for an action on a case. It also accepts a plain attachment that the case has
 // already and that the user may read, whoever has uploaded it, so that nobody uploads a colleague's file a second time.
 func (s *Service) usableFilesInCase(ctx context.Context, ids []string, number string) ([]record.Attachment, error) {
-	files, err := s.loadAttachments(ctx, ids)
+	files, err := s.LoadAttachments(ctx, ids)
 	if err != nil {
 		return nil, err
 	}
@@ -134,16 +134,16 @@ func (s *Service) NoteDownload(ctx context.Context, a record.Attachment) error {
 // of hidden fields need special rights. Their uploader needs none, as long as the uploader works in a.Unit and has lost
 // no post since the upload. The case's module has the last word on a ballot's file.
 func (s *Service) CheckFileAccess(ctx context.Context, a record.Attachment) error {
-	loaded, err := s.loadCurrent(ctx, a.Case)
+	loaded, err := s.LoadCurrent(ctx, a.Case)
 	if err != nil {
 		return err
 	}
 
-	isUploader := a.By == loaded.who.User.ID && loaded.who.Tenure().KeptAllPostsSince(a.Unit, a.At)
-	mayReadBallot := s.extension(loaded.proc).MayReadBallotFiles
+	isUploader := a.By == loaded.Who.User.ID && loaded.Who.Tenure().KeptAllPostsSince(a.Unit, a.At)
+	mayReadBallot := s.ExtensionOf(loaded.Proc).MayReadBallotFiles
 	switch {
 	case a.Ballot && mayReadBallot != nil:
-		return mayReadBallot(loaded.scopedContext(ctx), a.Case, isUploader)
+		return mayReadBallot(loaded.ScopedContext(ctx), a.Case, isUploader)
 	case isUploader:
 		return nil
 	case a.Ballot:
@@ -153,7 +153,7 @@ func (s *Service) CheckFileAccess(ctx context.Context, a record.Attachment) erro
 	if toConfirm, err := s.isFileToConfirm(ctx, loaded, a); toConfirm || err != nil {
 		return err
 	}
-	hidden, err := loaded.hiddenFields()
+	hidden, err := loaded.HiddenFields()
 	if err != nil {
 		return err
 	}

@@ -22,7 +22,7 @@ import (
 // listReplacedFields returns the sorted names of the fields that version has changed. before holds the fields of the
 // previous version, and after those of version itself.
 func (loaded Loaded) listReplacedFields(version record.FormVersion, before, after map[string]json.RawMessage) []string {
-	stage, _ := loaded.proc.Stage(version.Stage)
+	stage, _ := loaded.Proc.Stage(version.Stage)
 	edit := formEdit{loaded: loaded, version: version, stage: stage}
 
 	inEitherVersion := map[string]json.RawMessage{}
@@ -50,7 +50,7 @@ func (e formEdit) countsAsChange(field string, before, after json.RawMessage) bo
 	isAskedHere := slices.Contains(e.stage.Asks, field)
 
 	switch {
-	case e.loaded.proc.SaysTheSame(field, before, after):
+	case e.loaded.Proc.SaysTheSame(field, before, after):
 		// The set of communities A and B is the same as that of B and A.
 		return false
 
@@ -98,13 +98,13 @@ func (e formEdit) countsAsChange(field string, before, after json.RawMessage) bo
 // A district's own procedure computes a field by a formula from other fields, such as a total from a price and a
 // quantity. That total changes because somebody has changed what he entered, so it is compared like any other field.
 func (e formEdit) isComputedByBuiltInProcedure(field string) bool {
-	return e.isProcedureBuiltIn() && slices.Contains(e.loaded.proc.Computed, field)
+	return e.isProcedureBuiltIn() && slices.Contains(e.loaded.Proc.Computed, field)
 }
 
 // isProcedureBuiltIn reports whether the case's procedure is written in Go, as the purchase is, and not defined as data
 // by a district.
 func (e formEdit) isProcedureBuiltIn() bool {
-	return e.loaded.proc.Definition == "" // Definition is the hash of a district's data
+	return e.loaded.Proc.Definition == "" // Definition is the hash of a district's data
 }
 
 // isTableOfAnswers reports whether the field collects one row from each unit or for each period. When the third of five
@@ -125,7 +125,7 @@ func (e formEdit) isEnteredAfreshAtAnotherStage(field string) bool {
 		return false
 	}
 
-	return slices.ContainsFunc(e.loaded.proc.Stages, func(other procedure.Stage) bool {
+	return slices.ContainsFunc(e.loaded.Proc.Stages, func(other procedure.Stage) bool {
 		return other.Anew && slices.Contains(other.Asks, field)
 	})
 }

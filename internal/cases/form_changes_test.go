@@ -19,7 +19,7 @@ func TestAChangedListNamesOnlyTheItemsThatDiffer(t *testing.T) {
 		UI:     []byte(`{"widgets":{"scan":"file"}}`),
 	}
 
-	loaded := Loaded{who: &access.Principal{}, proc: procedure.Procedure{Schema: filing.Schema, UI: filing.UI}}
+	loaded := Loaded{Who: &access.Principal{}, Proc: procedure.Procedure{Schema: filing.Schema, UI: filing.UI}}
 	for _, c := range []struct{ field, was, now, wantWas, wantNow string }{
 		{"people", `[{"name":"甲"},{"name":"乙","sex":"male"}]`, `[{"name":"甲"}]`, "乙", "删除（其余 1 项不变）"},
 		{"people", `["甲"]`, `["甲","乙","丙"]`, "", "增加 乙、丙（其余 1 项不变）"},
@@ -35,7 +35,7 @@ func TestAChangedListNamesOnlyTheItemsThatDiffer(t *testing.T) {
 func TestADerivedBriefHasTheApplicationAndWhatIsNewToTheHolder(t *testing.T) {
 	t.Parallel()
 	loaded := Loaded{
-		proc: procedure.Procedure{
+		Proc: procedure.Procedure{
 			Schema: []byte(`{"properties":{"what":{},"visit":{},"cost":{}}}`),
 			Stages: []procedure.Stage{
 				{Name: "visit", Editing: procedure.Editing{Asks: []string{"visit"}}},
@@ -57,7 +57,7 @@ func TestADerivedBriefHasTheApplicationAndWhatIsNewToTheHolder(t *testing.T) {
 func TestWhatANewRoundClearsIsNoChange(t *testing.T) {
 	t.Parallel()
 	loaded := Loaded{
-		proc: procedure.Procedure{
+		Proc: procedure.Procedure{
 			Stages: []procedure.Stage{
 				{Name: "notice", Editing: procedure.Editing{Writes: []string{"ceiling"}}},
 				{Name: "opening", Editing: procedure.Editing{Asks: []string{"bidders"}, Anew: true}},
@@ -75,8 +75,8 @@ func TestADecisionChangesNeitherTheOrderOfASetNorWhatItFillsIn(t *testing.T) {
 	filing := FilingView{Schema: []byte(`{"properties":{"places":{"title":"涉及社区","uniqueItems":true}}}`)}
 	decision := procedure.Stage{Name: "decision", Editing: procedure.Editing{Asks: []string{"reports"}, Decides: true}}
 	loaded := Loaded{
-		who:  &access.Principal{},
-		proc: procedure.Procedure{Schema: filing.Schema, Stages: []procedure.Stage{decision}},
+		Who:  &access.Principal{},
+		Proc: procedure.Procedure{Schema: filing.Schema, Stages: []procedure.Stage{decision}},
 	}
 
 	was := decodeFields([]byte(`{"places":["甲","乙"]}`))
@@ -103,7 +103,7 @@ func TestWhichNewValuesCountAsAChange(t *testing.T) {
 	asks := stageAsks("amount")
 	decides := func(s *sample) { s.stage.Decides = true }
 	anew := func(s *sample) { s.stage.Anew = true }
-	computed := func(s *sample) { s.proc.Computed = []string{"amount"} }
+	computed := func(s *sample) { s.Proc.Computed = []string{"amount"} }
 	secondTask := func(stage string, day int) func(*sample) {
 		return func(s *sample) {
 			s.other.Stage = stage

@@ -20,7 +20,7 @@ import (
 type concealer func(string) string
 
 func (s *Service) newConcealer(ctx context.Context, p procedure.Procedure, number string) concealer {
-	if conceal := s.extension(p).Conceal; conceal != nil {
+	if conceal := s.ExtensionOf(p).Conceal; conceal != nil {
 		return conceal(ctx, number)
 	}
 	return nil
@@ -51,7 +51,7 @@ func (s *Service) DropConcealedHits(ctx context.Context, hits []record.Notice, t
 
 // concealsEvent reports whether the user gets e reworded.
 func (loaded Loaded) concealsEvent(e procedure.Event) bool {
-	return loaded.conceal.changes(e) && !loaded.who.Has(examinerRoles...)
+	return loaded.conceal.changes(e) && !loaded.Who.Has(examinerRoles...)
 }
 
 func (c concealer) applyToTask(t record.Task) record.Task {

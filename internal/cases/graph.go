@@ -18,7 +18,7 @@ import (
 
 // Graph returns the graph of a case that the session sees, with its marks.
 func (s *Service) Graph(ctx context.Context, number string) (procedure.Graph, error) {
-	loaded, err := s.loadForReading(ctx, number)
+	loaded, err := s.LoadForReading(ctx, number)
 	if err != nil {
 		return procedure.Graph{}, err
 	}
@@ -36,7 +36,7 @@ func (s *Service) Graph(ctx context.Context, number string) (procedure.Graph, er
 	if err != nil {
 		return procedure.Graph{}, err
 	}
-	g := path.Marked(loaded.proc, filing)
+	g := path.Marked(loaded.Proc, filing)
 	for _, step := range g.Steps {
 		loaded.addTasksToMark(step)
 	}
@@ -93,7 +93,7 @@ func (loaded Loaded) addTasksToMark(step procedure.GraphStep) {
 		isAwaited := mark.State == procedure.MarkCurrent && t.Unfinished()
 		if isAwaited && t.Due != nil {
 			mark.Day = min(cmp.Or(mark.Day, t.Day), t.Day)
-			mark.Late = mark.Late || !t.Due.After(loaded.now)
+			mark.Late = mark.Late || !t.Due.After(loaded.Now)
 		}
 
 		mark.Late = mark.Late || (isAwaited && t.Missed != nil)

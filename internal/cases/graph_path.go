@@ -15,8 +15,8 @@ import (
 // after a return or a correction. The page's header, the flowchart and the printed approval form all use it.
 func (s *Service) tracePath(ctx context.Context, loaded Loaded, events []procedure.Event) (*casepath.Path, error) {
 	var d *flow.Definition // nil for a built-in procedure
-	if loaded.proc.Definition != "" {
-		published, err := s.Definitions.Published(ctx, loaded.proc.Kind, loaded.proc.Version)
+	if loaded.Proc.Definition != "" {
+		published, err := s.Definitions.Published(ctx, loaded.Proc.Kind, loaded.Proc.Version)
 		if published == nil {
 			return nil, cmp.Or[error](err, ErrNoProcedure)
 		}
@@ -25,7 +25,7 @@ func (s *Service) tracePath(ctx context.Context, loaded Loaded, events []procedu
 
 	u := casepath.Undoing{Reworks: map[int64]casepath.Rework{}}
 	u.Returns = func(name string, answer procedure.Answer) bool {
-		stage, _ := loaded.proc.Stage(name)
+		stage, _ := loaded.Proc.Stage(name)
 		option, isOffered := stage.Option(answer)
 		if isOffered && d != nil && d.Stage(name) != nil && d.Stage(name).Answer(answer) != nil {
 			means := d.Stage(name).Answer(answer).Means
@@ -44,7 +44,7 @@ func (s *Service) tracePath(ctx context.Context, loaded Loaded, events []procedu
 		}
 	}
 
-	return casepath.Trace(graph.Clone(loaded.proc.Graph), procedure.Restate(events), u)
+	return casepath.Trace(graph.Clone(loaded.Proc.Graph), procedure.Restate(events), u)
 }
 
 // readRework returns the stages that a correction, the last of events, has asked again or taken off the
@@ -76,7 +76,7 @@ func (s *Service) readRework(
 	before, err := procedure.FilingOf(events)
 	after := before
 	before.Facts, after.Facts = correction.FactsBefore, made.Amended.Facts
-	for _, step := range graph.Clone(loaded.proc.Graph).Steps {
+	for _, step := range graph.Clone(loaded.Proc.Graph).Steps {
 		if step.Applies != nil && step.Applies(before) && !step.Applies(after) {
 			r.Stages = append(r.Stages, step.Stages...)
 		}

@@ -15,10 +15,10 @@ func TestAStepIsLateFromTheMomentItsOpenTaskIsDue(t *testing.T) {
 		s.addTasksToMark(step)
 		return step.Mark.Late
 	})
-	due := func(s *sample) { s.task.Due = &s.now }
+	due := func(s *sample) { s.task.Due = &s.Now }
 	missed := func(s *sample) { s.task.Missed = &record.Missed{} }
 	rule.gives(false, "no deadline")
-	rule.gives(false, "a second is left", func(s *sample) { s.task.Due = new(s.now.Add(time.Second)) })
+	rule.gives(false, "a second is left", func(s *sample) { s.task.Due = new(s.Now.Add(time.Second)) })
 	rule.gives(true, "due now", due)
 	rule.gives(true, "an earlier deadline was missed", missed)
 	rule.gives(false, "answered", due, missed, officeAgreed)

@@ -25,7 +25,7 @@ func (p Prepared) requireReview() error {
 
 // checkImpartial refuses an intervention (record.IsIntervention) to a party to the case.
 func (loaded Loaded) checkImpartial() *procedure.Error {
-	why := loaded.describeInterest(newPerson(loaded.who.User.ID, loaded.who.User.Name, loaded.who.Posts))
+	why := loaded.describeInterest(newPerson(loaded.Who.User.ID, loaded.Who.User.Name, loaded.Who.Posts))
 	if why == "" {
 		return nil
 	}
@@ -49,7 +49,7 @@ func (s *Service) CheckImpartial(ctx context.Context, number string) (*procedure
 	if loaded == nil || err != nil {
 		return nil, err
 	}
-	loaded.who = access.From(ctx)
+	loaded.Who = access.From(ctx)
 	return loaded.checkImpartial(), nil
 }
 
@@ -83,8 +83,8 @@ func (s *Service) loadWithParties(ctx context.Context, number string) (*Loaded, 
 	}
 
 	loaded := &Loaded{Case: desk.Case}
-	if loaded.proc, err = s.ProcedureOf(ctx, loaded.Case.Kind, loaded.Case.Version); err == nil {
-		loaded.parties, err = s.loadParties(ctx, loaded.proc, number, s.lazyForm(ctx, number))
+	if loaded.Proc, err = s.ProcedureOf(ctx, loaded.Case.Kind, loaded.Case.Version); err == nil {
+		loaded.parties, err = s.loadParties(ctx, loaded.Proc, number, s.lazyForm(ctx, number))
 	}
 	if procedure.IsNotFound(err) || damage.Is(err) {
 		return loaded, nil

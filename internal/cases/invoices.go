@@ -150,9 +150,9 @@ func isEnteredAt(p procedure.Procedure, stage string, f procedure.InvoiceField) 
 // after it, and those that an earlier release has accepted. It skips the fields of the stage entering, unless that is
 // "": the check of that stage's form compares them.
 func (s *Service) loadRepeatsOfCase(ctx context.Context, loaded Loaded, entering string) ([]repeatedInvoice, error) {
-	fields, err := s.listInvoiceFields(ctx, loaded.proc)
+	fields, err := s.listInvoiceFields(ctx, loaded.Proc)
 	fields = slicex.Filter(fields, func(f procedure.InvoiceField) bool {
-		return entering == "" || !isEnteredAt(loaded.proc, entering, f)
+		return entering == "" || !isEnteredAt(loaded.Proc, entering, f)
 	})
 	if err != nil || len(fields) == 0 || !claimsInvoices(loaded.Case, loaded.Tasks) {
 		return nil, err

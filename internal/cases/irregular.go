@@ -16,7 +16,7 @@ import (
 
 // IrregularFindings returns the irregular findings of a case that stand, oldest first. It checks no scope.
 func (s *Service) IrregularFindings(ctx context.Context, number string) ([]AnswerDoubt, error) {
-	loaded, err := s.loadUnscoped(ctx, number)
+	loaded, err := s.LoadUnscoped(ctx, number)
 	if err != nil {
 		return nil, err
 	}
@@ -29,7 +29,7 @@ func (s *Service) IrregularFindings(ctx context.Context, number string) ([]Answe
 func (s *Service) dropRecordedIrregular(
 	ctx context.Context, loaded Loaded, task record.Task, found []procedure.Finding,
 ) ([]procedure.Finding, error) {
-	stage, _ := loaded.proc.Stage(task.Stage)
+	stage, _ := loaded.Proc.Stage(task.Stage)
 	if rewritesApplication(stage) || !slices.ContainsFunc(found, procedure.Finding.IsIrregular) {
 		return found, nil
 	}
@@ -63,7 +63,7 @@ func (s *Service) addToldOfIrregular(ctx context.Context, c *record.Command) err
 		return nil
 	}
 
-	loaded, err := s.loadUnscoped(ctx, c.Case)
+	loaded, err := s.LoadUnscoped(ctx, c.Case)
 	if err != nil {
 		return err
 	}

@@ -88,7 +88,7 @@ func TestAnIrregularAnswerIsStoredWithoutAnOpinion(t *testing.T) {
 		a, err := w.service.PrepareOnTask(ctx, w.review().ID, action)
 		require.NoError(t, err)
 		call := idempotency.Call{User: "li", Key: "key"}
-		_, err = w.service.storeAndDeliver(ctx, call, a.Case, a.Task, a.Command, a.Input)
+		_, err = w.service.StoreAndDeliver(ctx, call, a.Case, a.Task, a.Command, a.Input)
 		require.NoError(t, err)
 		return w.stored["key"]
 	}

@@ -34,8 +34,8 @@ const (
 // Duplicates lists up to maxDuplicates earlier cases to which a task's case can be joined (并案), the most similar
 // title first. It returns nil unless the user holds the task, and the task is open and has an answer that joins.
 func (s *Service) Duplicates(ctx context.Context, task string) ([]DuplicateCase, error) {
-	loaded, t, err := s.loadTask(ctx, task)
-	if err != nil || !t.Unfinished() || !loaded.holdsTask(t) ||
+	loaded, t, err := s.LoadTask(ctx, task)
+	if err != nil || !t.Unfinished() || !loaded.HoldsTask(t) ||
 		!slices.ContainsFunc(t.Answers(), func(o procedure.Option) bool { return o.Joins }) {
 		return nil, err
 	}
@@ -55,7 +55,7 @@ func (s *Service) Duplicates(ctx context.Context, task string) ([]DuplicateCase,
 
 	open, err := record.ReadAll(func(after string) (record.Page[record.Case], error) {
 		filter.After = after
-		return s.Lists.Cases(ctx, loaded.who.Scope, filter)
+		return s.Lists.Cases(ctx, loaded.Who.Scope, filter)
 	})
 	if err != nil {
 		return nil, err
@@ -166,7 +166,7 @@ func (s *Service) checkJoin(ctx context.Context, loaded Loaded, o Action, lead s
 
 // checkLeadCase returns why the case, whose class is own, cannot be joined to the case with the given number, or nil.
 func (s *Service) checkLeadCase(ctx context.Context, loaded Loaded, own flow.Class, number string) error {
-	desk, err := s.Reader.CaseDesk(ctx, loaded.who.Scope, number)
+	desk, err := s.Reader.CaseDesk(ctx, loaded.Who.Scope, number)
 	if err != nil && procedure.AsError(err) == nil {
 		return err
 	}
@@ -177,7 +177,7 @@ func (s *Service) checkLeadCase(ctx context.Context, loaded Loaded, own flow.Cla
 	}
 	switch {
 	case err != nil || lead.Kind != loaded.Case.Kind:
-		return procedure.Invalidf("join.choice", "您可查看的「%s」中未找到该办件，请重新选择。", loaded.proc.Name)
+		return procedure.Invalidf("join.choice", "您可查看的「%s」中未找到该办件，请重新选择。", loaded.Proc.Name)
 	case !isFiledBefore(lead, loaded.Case):
 		return procedure.Invalidf("join.later", "仅可并入登记在先的办件。请打开登记在后的办件，将其并入本件。")
 	case !lead.State.Open() || slices.ContainsFunc(desk.Tasks, asksResident):
@@ -217,10 +217,10 @@ func (loaded Loaded) separateActions() []Action {
 		return nil
 	}
 	o := loaded.caseAction(procedure.ActSeparate, Needs{Opinion: true}, "下一步：本件返回并案前的环节，单独办理。")
-	if !slices.ContainsFunc(loaded.Tasks, loaded.holdsTask) &&
-		!loaded.who.Has(procedure.Operator, cmp.Or(loaded.proc.Pauses, procedure.Operator)) {
+	if !slices.ContainsFunc(loaded.Tasks, loaded.HoldsTask) &&
+		!loaded.Who.Has(procedure.Operator, cmp.Or(loaded.Proc.Pauses, procedure.Operator)) {
 		o = o.withRefusal(procedure.Errorf(procedure.Forbidden, "join.not_handler",
-			"仅本件的经办岗位和%s可撤销并案。", cmp.Or(loaded.proc.Pauses, procedure.Operator).Title()))
+			"仅本件的经办岗位和%s可撤销并案。", cmp.Or(loaded.Proc.Pauses, procedure.Operator).Title()))
 	}
 	return []Action{o}
 }

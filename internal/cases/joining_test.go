@@ -23,7 +23,7 @@ func TestWhoSeparatesAJoinedCase(t *testing.T) {
 	rule.gives(true, "an operator", asOperator)
 	rule.gives(false, "another post", asFiler)
 	rule.gives(true, "the post that pauses clocks", asFiler, func(s *sample) {
-		s.proc.Pauses = procedure.DepartmentClerk
+		s.Proc.Pauses = procedure.DepartmentClerk
 	})
 	rule.gives(false, "it has ended", caseEnded)
 	rule.gives(false, "it is not joined", func(s *sample) { s.Case.JoinedTo = "" })
@@ -109,7 +109,7 @@ func TestToWhichCaseACaseMayBeJoined(t *testing.T) {
 		return serviceRuleOf(t, func(w *workplace) (string, error) {
 			var answer Action
 			answer.Needs.Join = joins
-			loaded := Loaded{who: &access.Principal{}, Case: w.kase}
+			loaded := Loaded{Who: &access.Principal{}, Case: w.kase}
 			return refusalCode(t, w.service.checkJoin(t.Context(), loaded, answer, number)), nil
 		}, reportedTwice)
 	}

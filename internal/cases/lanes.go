@@ -26,12 +26,12 @@ func (s *Service) loadSetValues(ctx context.Context, loaded Loaded, t record.Tas
 		return nil, err
 	}
 	values := map[string]any{}
-	own := loaded.proc.OwnValues(t.Stage, t.Set, stored)
+	own := loaded.Proc.OwnValues(t.Stage, t.Set, stored)
 	for field, value := range own {
 		values[field] = value
 	}
 
-	hidden, err := loaded.hiddenFields()
+	hidden, err := loaded.HiddenFields()
 	for _, field := range hidden {
 		delete(values, field)
 	}
@@ -48,12 +48,12 @@ func (s *Service) loadSetValues(ctx context.Context, loaded Loaded, t record.Tas
 // values or there are tables.
 func (loaded Loaded) restoreTypedForm(t record.Task, kept json.RawMessage) (json.RawMessage, error) {
 	var form map[string]json.RawMessage
-	stage, _ := loaded.proc.Stage(t.Stage)
-	if (!stage.Lane.Own && len(loaded.proc.Tables) == 0) || json.Unmarshal(kept, &form) != nil || form == nil {
+	stage, _ := loaded.Proc.Stage(t.Stage)
+	if (!stage.Lane.Own && len(loaded.Proc.Tables) == 0) || json.Unmarshal(kept, &form) != nil || form == nil {
 		return kept, nil
 	}
-	maps.Copy(form, loaded.proc.OwnValues(t.Stage, t.Set, kept))
-	hidden, err := loaded.hiddenFields()
+	maps.Copy(form, loaded.Proc.OwnValues(t.Stage, t.Set, kept))
+	hidden, err := loaded.HiddenFields()
 	if err != nil {
 		return nil, err
 	}
@@ -71,7 +71,7 @@ func (loaded Loaded) ownSets(field string) (sets []procedure.Set) {
 	}
 
 	for _, t := range loaded.Tasks {
-		fills := slices.ContainsFunc(loaded.proc.Tables, func(table procedure.Table) bool {
+		fills := slices.ContainsFunc(loaded.Proc.Tables, func(table procedure.Table) bool {
 			return table.Name == field && table.Stage == t.Stage
 		})
 		if fills && t.State == record.TaskDone && loaded.holdsAssignedPost(t) && loaded.checkTaskRecusal(t) == nil {

@@ -36,7 +36,7 @@ func (s *Service) load(ctx context.Context, number string, abridged bool) (Loade
 
 	if abridged {
 		ofTasks := slicex.Map(loaded.Tasks, func(t record.Task) string { return t.Clock })
-		ofStages := slicex.Map(loaded.proc.Stages, func(stage procedure.Stage) string { return stage.Clock })
+		ofStages := slicex.Map(loaded.Proc.Stages, func(stage procedure.Stage) string { return stage.Clock })
 		loaded.deadlines, err = s.Reader.CurrentDeadlines(ctx, number, slices.Concat(ofTasks, ofStages))
 	} else {
 		loaded.deadlines, err = s.Reader.CaseDeadlines(ctx, number)
@@ -52,23 +52,23 @@ func (s *Service) load(ctx context.Context, number string, abridged bool) (Loade
 	if loaded.withdrawal, err = s.loadWithdrawalState(ctx, loaded); err != nil {
 		return loaded, err
 	}
-	if loaded.who.Has(procedure.Operator) { // only an operator republishes a notice
+	if loaded.Who.Has(procedure.Operator) { // only an operator republishes a notice
 		loaded.Notices, err = s.loadNoticesToRepublish(ctx, number)
 	}
 	return loaded, err
 }
 
-// loadForReading loads a case that the user sees, with enough data to decide what the user may read, but
+// LoadForReading loads a case that the user sees, with enough data to decide what the user may read, but
 // not to list actions.
-func (s *Service) loadForReading(ctx context.Context, number string) (Loaded, error) {
+func (s *Service) LoadForReading(ctx context.Context, number string) (Loaded, error) {
 	return s.loadDesk(ctx, number, s.Reader.CaseDesk)
 }
 
 // deskReader is Reader.CaseDesk or Reader.CurrentDesk.
 type deskReader func(ctx context.Context, scope record.Scope, number string) (record.Desk, error)
 
-// loadCurrent is loadForReading without the superseded tasks, on which no permission depends.
-func (s *Service) loadCurrent(ctx context.Context, number string) (Loaded, error) {
+// LoadCurrent is loadForReading without the superseded tasks, on which no permission depends.
+func (s *Service) LoadCurrent(ctx context.Context, number string) (Loaded, error) {
 	return s.loadDesk(ctx, number, s.Reader.CurrentDesk)
 }
 
@@ -85,14 +85,14 @@ func (s *Service) loadDesk(ctx context.Context, number string, read deskReader) 
 		return loaded, err
 	}
 	loaded.isUnrecorded = record.ReadingsHaveFailed(ctx)
-	if loaded.who, err = s.Access.ForCase(ctx, who, number); err != nil {
+	if loaded.Who, err = s.Access.ForCase(ctx, who, number); err != nil {
 		return loaded, err
 	}
 	return s.applyWithheld(ctx, loaded)
 }
 
-// loadWithoutDeadlines is Load without the deadlines and notices, on which the actions on a task do not depend.
-func (s *Service) loadWithoutDeadlines(ctx context.Context, number string) (Loaded, error) {
+// LoadWithoutDeadlines is Load without the deadlines and notices, on which the actions on a task do not depend.
+func (s *Service) LoadWithoutDeadlines(ctx context.Context, number string) (Loaded, error) {
 	return s.loadForActing(ctx, number, s.Reader.CaseDesk)
 }
 
@@ -105,15 +105,15 @@ func (s *Service) loadForActing(ctx context.Context, number string, read deskRea
 	if loaded, err = s.loadAmendmentState(ctx, loaded); err != nil {
 		return loaded, err
 	}
-	loaded.blockers, err = s.loadBlockers(ctx, loaded.proc, loaded.Tasks)
+	loaded.blockers, err = s.loadBlockers(ctx, loaded.Proc, loaded.Tasks)
 	return loaded, err
 }
 
 // Loaded is a case with the data from which its actions are computed. It is pure data, with no reader and no clock.
 type Loaded struct {
-	who        *access.Principal
-	now        time.Time           // case time
-	proc       procedure.Procedure // with the rules that the case was filed with
+	Who        *access.Principal
+	Now        time.Time           // case time
+	Proc       procedure.Procedure // with the rules that the case was filed with
 	filed      procedure.Filing    // only the pinned rules; zero for a procedure that is defined as data
 	Case       record.Case
 	Tasks      []record.Task
@@ -176,7 +176,7 @@ func (loaded Loaded) withSnapshot() Loaded {
 			Tasks:  loaded.Tasks,
 			Stages: loaded.stages,
 			Waits:  loaded.amendState.waits,
-		}.Snapshot(loaded.proc, loaded.deadlines, loaded.now)
+		}.Snapshot(loaded.Proc, loaded.deadlines, loaded.Now)
 		d.Figures, d.Units = loaded.amendState.figures, loaded.amendState.units
 		d.Displayed = slices.ContainsFunc(loaded.Notices, mayBeRepublished)
 		loaded.snapshot = &d
@@ -188,22 +188,22 @@ func (loaded Loaded) withSnapshot() Loaded {
 // clerks. It sets no principal.
 func (s *Service) loadFrom(ctx context.Context, desk record.Desk) (loaded Loaded, err error) {
 	loaded = Loaded{
-		now:        s.Clock.Now(),
+		Now:        s.Clock.Now(),
 		Case:       desk.Case,
 		Tasks:      desk.Tasks,
 		stages:     desk.Stages,
 		superseded: desk.Superseded,
 	}
-	if loaded.proc, err = s.ProcedureOf(ctx, desk.Case.Kind, desk.Case.Version); err != nil {
+	if loaded.Proc, err = s.ProcedureOf(ctx, desk.Case.Kind, desk.Case.Version); err != nil {
 		return loaded, err
 	}
 	if loaded, err = s.applyPinnedRules(ctx, loaded); err != nil {
 		return loaded, err
 	}
-	loaded.secretariat = s.extension(loaded.proc).Secretariat
+	loaded.secretariat = s.ExtensionOf(loaded.Proc).Secretariat
 
 	form := s.lazyForm(ctx, desk.Case.Number)
-	if loaded.uncomputed, err = uncomputedFields(loaded.proc, form); err != nil {
+	if loaded.uncomputed, err = uncomputedFields(loaded.Proc, form); err != nil {
 		return loaded, err
 	}
 	if loaded.correctors, err = s.loadCorrectors(ctx, loaded); err != nil {
@@ -213,14 +213,14 @@ func (s *Service) loadFrom(ctx context.Context, desk record.Desk) (loaded Loaded
 		return loaded, err
 	}
 
-	if loaded.parties, err = s.loadParties(ctx, loaded.proc, desk.Case.Number, form); err != nil {
+	if loaded.parties, err = s.loadParties(ctx, loaded.Proc, desk.Case.Number, form); err != nil {
 		return loaded, err
 	}
 	return s.loadClerks(ctx, loaded)
 }
 
-// loadUnscoped loads a case with its current tasks, whether or not the user sees it. It sets no principal.
-func (s *Service) loadUnscoped(ctx context.Context, number string) (Loaded, error) {
+// LoadUnscoped loads a case with its current tasks, whether or not the user sees it. It sets no principal.
+func (s *Service) LoadUnscoped(ctx context.Context, number string) (Loaded, error) {
 	desk, err := s.Reader.CurrentDesk(ctx, access.Everything, number)
 	if err != nil {
 		return Loaded{}, err
@@ -238,17 +238,17 @@ func (s *Service) lazyForm(ctx context.Context, number string) func() (json.RawM
 func (s *Service) loadedFromTask(who *access.Principal, t record.Task) Loaded {
 	kind := s.ProcedureOfTask(t)
 	return Loaded{
-		who:   who,
-		now:   s.Clock.Now(),
-		proc:  kind,
+		Who:   who,
+		Now:   s.Clock.Now(),
+		Proc:  kind,
 		Case:  record.Case{Number: t.Case, Kind: t.Kind, State: procedure.Running, Suspended: t.Suspended},
 		Tasks: []record.Task{t},
 	}
 }
 
-// loadTask loads the task id («case number.seq») and its case in the session's scope. Deadlines and superseded
+// LoadTask loads the task id («case number.seq») and its case in the session's scope. Deadlines and superseded
 // tasks may be missing.
-func (s *Service) loadTask(ctx context.Context, id string) (Loaded, record.Task, error) {
+func (s *Service) LoadTask(ctx context.Context, id string) (Loaded, record.Task, error) {
 	number := id[:max(0, strings.LastIndexByte(id, '.'))]
 	for _, read := range []deskReader{s.Reader.CurrentDesk, s.Reader.CaseDesk} {
 		loaded, err := s.loadForActing(ctx, number, read)
@@ -266,8 +266,8 @@ func (s *Service) loadTask(ctx context.Context, id string) (Loaded, record.Task,
 // be loaded, it returns the procedure of kind, or the zero value if kind is unknown or belongs to another district.
 func (s *Service) FindProcedure(ctx context.Context, kind procedure.Kind, caseOrTask string) procedure.Procedure {
 	number, _, _ := strings.Cut(caseOrTask, ".")
-	if loaded, err := s.loadCurrent(ctx, number); err == nil {
-		return loaded.proc
+	if loaded, err := s.LoadCurrent(ctx, number); err == nil {
+		return loaded.Proc
 	}
 	if p, _ := s.Procedure(kind); p.District == "" || p.District == access.From(ctx).District {
 		return p

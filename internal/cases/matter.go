@@ -18,17 +18,17 @@ import (
 // without the fields that the session may not read.
 func (s *Service) describeMatter(ctx context.Context, loaded Loaded, form json.RawMessage) (procedure.Matter, error) {
 	intake := s.Intakes[loaded.Case.Kind]
-	if loaded.proc.Definition != "" {
+	if loaded.Proc.Definition != "" {
 		var err error
-		if intake, err = s.IntakeOf(ctx, loaded.proc); err != nil {
+		if intake, err = s.IntakeOf(ctx, loaded.Proc); err != nil {
 			return procedure.Matter{}, err
 		}
 	}
 
 	if intake.Matter == nil {
-		return procedure.NewMatter(procedure.MatterFact{Text: loaded.proc.Summary}), nil
+		return procedure.NewMatter(procedure.MatterFact{Text: loaded.Proc.Summary}), nil
 	}
-	source, err := loaded.proc.ReadMatterSource(form, loaded.listedUnitName)
+	source, err := loaded.Proc.ReadMatterSource(form, loaded.listedUnitName)
 	if err != nil {
 		return procedure.Matter{}, fmt.Errorf("the application of %s: %w", loaded.Case.Number, err)
 	}
@@ -48,7 +48,7 @@ func (s *Service) describeMatter(ctx context.Context, loaded Loaded, form json.R
 	}
 
 	first, err := s.loadAdditions(ctx, loaded)
-	if loadFacts := s.extension(loaded.proc).MatterFacts; err == nil && loadFacts != nil {
+	if loadFacts := s.ExtensionOf(loaded.Proc).MatterFacts; err == nil && loadFacts != nil {
 		var own []procedure.MatterFact
 		own, err = loadFacts(ctx, loaded.Case)
 		first = append(first, own...)
@@ -61,7 +61,7 @@ func (s *Service) describeMatter(ctx context.Context, loaded Loaded, form json.R
 
 // unitName returns the name of a unit, in a closed case the one that it had then. An unknown code is returned as it is.
 func (loaded Loaded) unitName(code string) string {
-	unit := loaded.who.Units()[code]
+	unit := loaded.Who.Units()[code]
 	if loaded.Case.ClosedAt != nil {
 		return cmp.Or(unit.NameAt(*loaded.Case.ClosedAt), code)
 	}
@@ -71,7 +71,7 @@ func (loaded Loaded) unitName(code string) string {
 // listedUnitName is unitName with the qualifier of a namesake at the end, where it cannot seem to cover the
 // next names of a list.
 func (loaded Loaded) listedUnitName(code string) string {
-	name, own := loaded.unitName(code), loaded.who.Units()[code].OwnName
+	name, own := loaded.unitName(code), loaded.Who.Units()[code].OwnName
 	qualifier, isQualified := strings.CutSuffix(name, own)
 	if own == "" || qualifier == "" || !isQualified {
 		return name

@@ -64,7 +64,7 @@ func (s *Service) NoticeViews(ctx context.Context, notices []record.Notice) ([]N
 // displayedNotice returns n for display and print: its text completed by the extension's NoticeText, and
 // its body laid out.
 func (s *Service) displayedNotice(p procedure.Procedure, n record.Notice) record.Notice {
-	if complete := s.extension(p).NoticeText; complete != nil {
+	if complete := s.ExtensionOf(p).NoticeText; complete != nil {
 		n.Text, n.Body = complete(n.Text), n.Body.Map(complete)
 	}
 	n.Body = n.Body.Layout()
@@ -93,7 +93,7 @@ func (s *Service) LogPlacement(
 	if !kase.State.Open() {
 		return nil
 	}
-	_, err := s.storeAndDeliver(ctx, call, kase, nil, procedure.Command{
+	_, err := s.StoreAndDeliver(ctx, call, kase, nil, procedure.Command{
 		Case:   kase.Number,
 		Action: procedure.ActPlace,
 		Placed: placed,

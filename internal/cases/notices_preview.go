@@ -35,7 +35,7 @@ type NoticePreview struct {
 // user holds the task. It returns an empty list if the form is not complete enough yet, or if the user is only a
 // helper or an added signer.
 func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInput) ([]NoticePreview, error) {
-	loaded, currentTask, err := s.loadTask(ctx, task)
+	loaded, currentTask, err := s.LoadTask(ctx, task)
 	if err != nil {
 		return nil, err
 	}
@@ -58,12 +58,12 @@ func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInp
 	}
 
 	if sent := in.Form; len(sent) > 0 && string(sent) != "null" && loaded.takesForm(currentTask) {
-		written, err := loaded.proc.Write(currentTask.Stage, form, restoreNames(form, sent, loaded.withheld.Names))
+		written, err := loaded.Proc.Write(currentTask.Stage, form, restoreNames(form, sent, loaded.withheld.Names))
 		if err != nil || len(written.Refused) > 0 { // the check says where
 			return previews, err
 		}
 		form = written.Form
-		if len(loaded.proc.Computed) > 0 {
+		if len(loaded.Proc.Computed) > 0 {
 			corrected, err := s.checkEditedForm(ctx, loaded, currentTask, sent)
 			if err != nil {
 				return nil, err
@@ -132,7 +132,7 @@ func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInp
 			body = blocks.Join(body, added.Body)
 		}
 
-		shown := s.displayedNotice(loaded.proc, record.Notice{
+		shown := s.displayedNotice(loaded.Proc, record.Notice{
 			Case:     loaded.Case.Number,
 			District: loaded.Case.District,
 			Series:   notice.Series,
@@ -169,7 +169,7 @@ func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInp
 func (s *Service) simulateEvents(
 	ctx context.Context, loaded Loaded, t record.Task, in PreviewInput,
 ) (before []procedure.Event, last *procedure.Counted, err error) {
-	answered := procedure.NewEvent(procedure.TaskAnswered, loaded.now, procedure.SystemEngine, "",
+	answered := procedure.NewEvent(procedure.TaskAnswered, loaded.Now, procedure.SystemEngine, "",
 		procedure.Answered{Task: t.ID, Stage: t.Stage, Answer: in.Answer, Happened: loaded.happened})
 	answered.Note = strings.TrimSpace(in.Opinion)
 	if before, err = s.Reader.Events(ctx, t.Case, 0, 0); err != nil {
@@ -178,7 +178,7 @@ func (s *Service) simulateEvents(
 
 	isCount := func(e procedure.Event) bool { return e.Type == procedure.BallotCounted }
 	before = append(slices.DeleteFunc(before, isCount), answered)
-	lastCount := s.extension(loaded.proc).LastCount
+	lastCount := s.ExtensionOf(loaded.Proc).LastCount
 	if lastCount == nil {
 		return before, nil, nil
 	}

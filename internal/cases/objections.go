@@ -74,7 +74,7 @@ func (s *Service) TakesObjections(c record.Case, n record.Notice) bool {
 // the user is recused.
 func (loaded Loaded) investigationTasks() []record.Task {
 	return slices.DeleteFunc(slices.Clone(loaded.Tasks), func(t record.Task) bool {
-		return !slices.Contains(loaded.proc.Investigations, t.Stage) || !loaded.holdsTask(t) ||
+		return !slices.Contains(loaded.Proc.Investigations, t.Stage) || !loaded.HoldsTask(t) ||
 			loaded.checkTaskRecusal(t) != nil
 	})
 }
@@ -98,9 +98,9 @@ func (loaded Loaded) hasOwnInterest() bool {
 	_, filed := loaded.applicantActor()
 	represents := func(d access.Delegated) bool { return d.From == loaded.Case.Initiator }
 	// The filer and the filer's deputy count whichever post they hold now.
-	filed = filed || loaded.who.User.ID == loaded.Case.Initiator ||
-		slices.ContainsFunc(loaded.who.Represents, represents)
-	return loaded.isPartyToCase() || (filed && !loaded.proc.Public)
+	filed = filed || loaded.Who.User.ID == loaded.Case.Initiator ||
+		slices.ContainsFunc(loaded.Who.Represents, represents)
+	return loaded.isPartyToCase() || (filed && !loaded.Proc.Public)
 }
 
 // CaseObjections lists a case's objections. Only investigators, auditors, supervisors and the clerk who entered one get
@@ -108,8 +108,8 @@ func (loaded Loaded) hasOwnInterest() bool {
 // an auditor or supervisor. Helpers and added signers of an investigation get only the text.
 func (s *Service) CaseObjections(ctx context.Context, number string) (CaseObjections, error) {
 	out := CaseObjections{Items: []CaseObjection{}}
-	loaded, err := s.loadCurrent(ctx, number)
-	if err != nil || len(loaded.proc.Investigations) == 0 {
+	loaded, err := s.LoadCurrent(ctx, number)
+	if err != nil || len(loaded.Proc.Investigations) == 0 {
 		return out, err
 	}
 
@@ -118,13 +118,13 @@ func (s *Service) CaseObjections(ctx context.Context, number string) (CaseObject
 		return out, err
 	}
 	for _, n := range notices {
-		if s.TakesObjections(loaded.Case, n) && !loaded.who.ReadsOnly() {
+		if s.TakesObjections(loaded.Case, n) && !loaded.Who.ReadsOnly() {
 			out.Notice = n.ID
 		}
 	}
 
 	_, out.MayReply = loaded.replyTask()
-	tasks, examines := loaded.investigationTasks(), loaded.who.Has(examinerRoles...) && !loaded.hasOwnInterest()
+	tasks, examines := loaded.investigationTasks(), loaded.Who.Has(examinerRoles...) && !loaded.hasOwnInterest()
 	texts := examines || len(tasks) > 0
 	names := examines || (slices.ContainsFunc(tasks, isDecidingTask) && !loaded.hasOwnInterest())
 	all, err := s.Objections(ctx, number)
@@ -134,7 +134,7 @@ func (s *Service) CaseObjections(ctx context.Context, number string) (CaseObject
 
 	for _, o := range all {
 		clerk := o.Raised.Actor
-		by, inPost := loaded.who.ActorFor(procedure.Holder{
+		by, inPost := loaded.Who.ActorFor(procedure.Holder{
 			Unit: clerk.Unit,
 			Role: clerk.Role,
 			User: clerk.User,
@@ -204,15 +204,15 @@ func (s *Service) LoadReplyText(ctx context.Context, o Objection) (string, error
 // ObjectionTaker loads a case, and returns it with the user as the clerk who enters a resident's objection. It refuses
 // a read-only post.
 func (s *Service) ObjectionTaker(ctx context.Context, number string) (record.Case, procedure.Actor, error) {
-	loaded, err := s.loadForReading(ctx, number)
+	loaded, err := s.LoadForReading(ctx, number)
 	if err != nil {
 		return record.Case{}, procedure.Actor{}, err
 	}
-	if loaded.who.ReadsOnly() {
+	if loaded.Who.ReadsOnly() {
 		return loaded.Case, procedure.Actor{}, procedure.Errorf(procedure.Forbidden, "post.read_only",
 			"您的岗位仅有查阅权限，无法办理。")
 	}
-	return loaded.Case, loaded.who.Actor(), nil
+	return loaded.Case, loaded.Who.Actor(), nil
 }
 
 // ReplyToObjections stores and sends one reply that upholds or dismisses the objections numbered nos. It refuses an
@@ -221,7 +221,7 @@ func (s *Service) ReplyToObjections(
 	ctx context.Context, call idempotency.Call, number string, nos []int, upheld bool, text string,
 ) error {
 	stored, err := s.StoredOnce(ctx, call, func() (*record.Command, error) {
-		loaded, err := s.loadForReading(ctx, number)
+		loaded, err := s.LoadForReading(ctx, number)
 		if err != nil {
 			return nil, err
 		}
@@ -245,7 +245,7 @@ func (s *Service) ReplyToObjections(
 			Case:       number,
 			Action:     procedure.ActReply,
 			Task:       t.ID,
-			Actor:      loaded.actorForTask(t),
+			Actor:      loaded.ActorForTask(t),
 			Answer:     procedure.ObjectionDismissed,
 			Objections: slices.Compact(slices.Sorted(slices.Values(nos))),
 		}

@@ -12,7 +12,7 @@ func TestWhoRepliesToObjections(t *testing.T) {
 	rule := ruleOf(t, func(s *sample) bool {
 		_, may := s.replyTask()
 		return may
-	}, func(s *sample) { s.proc.Investigations = []string{"review"} })
+	}, func(s *sample) { s.Proc.Investigations = []string{"review"} })
 	rule.gives(true, "the investigator")
 	rule.gives(false, "another post", asHead)
 	rule.gives(false, "another stage", func(s *sample) { s.task.Stage = "decide" })
@@ -32,14 +32,14 @@ func TestWhoHasAnInterestInACase(t *testing.T) {
 	rule.gives(true, "the filing post", asFilersColleague)
 	rule.gives(true, "the filer in a new post", moved)
 	rule.gives(true, "his deputy there", moved, asDeputy)
-	rule.gives(false, "he has filed for a resident", asFiler, func(s *sample) { s.proc.Public = true })
+	rule.gives(false, "he has filed for a resident", asFiler, func(s *sample) { s.Proc.Public = true })
 }
 
 func TestOnlyADefinitionsNoticeThatTakesObjectionsHasAPageForThem(t *testing.T) {
 	t.Parallel()
 	pageUntil := func(day string) sampleRule[string] {
 		notice := record.Notice{ID: "n1", Objections: day}
-		return ruleOf(t, func(s *sample) string { return ObjectionPage(s.proc, notice) })
+		return ruleOf(t, func(s *sample) string { return ObjectionPage(s.Proc, notice) })
 	}
 
 	pageUntil("2026-10-20").gives("/bs?notice=n1", "of a definition", ofDefinition)

@@ -34,7 +34,7 @@ func (loaded Loaded) findOfficeMove(
 	if t.Recused != nil {
 		asked = t.Recused.From
 	}
-	stage, _ := loaded.proc.Stage(t.Stage)
+	stage, _ := loaded.Proc.Stage(t.Stage)
 
 	// the head has added a signer, or has opened the stage himself
 	hasBegun := t.State != record.TaskOpen || stage.Amends != nil
@@ -59,8 +59,8 @@ func (loaded Loaded) findOfficeMove(
 // findPostBehindHead returns the office or post that a stage asks in the unit of asked, and whether asked is a head
 // who stands in for it.
 func (loaded Loaded) findPostBehindHead(stage procedure.Stage, asked procedure.Holder) (procedure.Holder, bool) {
-	role := loaded.proc.SeatOf(stage, loaded.Case.InitiatorRole).Role
-	if loaded.proc.Refuses && role == procedure.DepartmentClerk && asked.Role == procedure.StreetHead {
+	role := loaded.Proc.SeatOf(stage, loaded.Case.InitiatorRole).Role
+	if loaded.Proc.Refuses && role == procedure.DepartmentClerk && asked.Role == procedure.StreetHead {
 		role = procedure.StreetOffice // it answers for a street that has assigned the work
 	}
 
@@ -80,7 +80,7 @@ func (loaded Loaded) mayNameOtherPost(role, head procedure.Role) bool {
 		}
 		return o.To.Role == head || slices.Contains(o.To.Role.Heads(), head)
 	}
-	return slices.ContainsFunc(loaded.proc.Stages, func(s procedure.Stage) bool {
+	return slices.ContainsFunc(loaded.Proc.Stages, func(s procedure.Stage) bool {
 		return slices.ContainsFunc(s.Options, namesOther)
 	})
 }
@@ -90,7 +90,7 @@ func (loaded Loaded) mayNameOtherPost(role, head procedure.Role) bool {
 func (s *Service) findHeadOfVacantPost(
 	ctx context.Context, loaded Loaded, seating procedure.Seating, t record.Task,
 ) (*procedure.Holder, error) {
-	stage, _ := loaded.proc.Stage(t.Stage)
+	stage, _ := loaded.Proc.Stage(t.Stage)
 	if !stage.FallsToHead() || !isDecidingTask(t) || !t.Holder.IsSame(t.Post()) {
 		return nil, nil
 	}
@@ -138,7 +138,7 @@ func (s *Service) hasDutyMoved(
 // findStandIns returns, by stage, the head as whom the user may open an amendment that belongs to an empty office.
 func (s *Service) findStandIns(ctx context.Context, loaded Loaded) (map[string]procedure.Actor, error) {
 	standIns := map[string]procedure.Actor{}
-	for _, stage := range loaded.proc.Amendments() {
+	for _, stage := range loaded.Proc.Amendments() {
 		for _, level := range procedure.OwnLevels() {
 			head := procedure.HeadAt(level)
 			seat := stage.DeciderFor(loaded.amendState.figures, head)
@@ -147,7 +147,7 @@ func (s *Service) findStandIns(ctx context.Context, loaded Loaded) (map[string]p
 			}
 
 			for _, unit := range loaded.amendState.decidingUnits(seat) {
-				by, isHead := loaded.who.ActorFor(procedure.Holder{Unit: unit, Role: head}, loaded.Case.Kind)
+				by, isHead := loaded.Who.ActorFor(procedure.Holder{Unit: unit, Role: head}, loaded.Case.Kind)
 				if !isHead {
 					continue
 				}

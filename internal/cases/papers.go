@@ -39,7 +39,7 @@ func (s *Service) NewFormAttachments(
 		papers = slices.DeleteFunc(papers, func(paper procedure.Paper) bool { return slices.Contains(old, paper) })
 	}
 
-	files, err := s.loadAttachments(ctx, ids)
+	files, err := s.LoadAttachments(ctx, ids)
 	if err != nil {
 		return nil, err
 	}
@@ -109,7 +109,7 @@ func (s *Service) filterEventAttachments(
 	for _, e := range events {
 		ids, withheld = append(ids, e.Files...), append(withheld, loaded.withheldEventFiles(e, hidden)...)
 	}
-	files, err := s.loadAttachments(ctx, ids)
+	files, err := s.LoadAttachments(ctx, ids)
 	if err != nil {
 		return nil, err
 	}

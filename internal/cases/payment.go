@@ -30,15 +30,15 @@ func (s *Service) loadMoneyEvents(ctx context.Context, c record.Case) ([]procedu
 // MoneyApprovers returns who has approved the money of a case or, if it has none of its own, of its parent.
 // It checks no scope.
 func (s *Service) MoneyApprovers(ctx context.Context, number string) ([]procedure.Actor, error) {
-	loaded, err := s.loadUnscoped(ctx, number)
+	loaded, err := s.LoadUnscoped(ctx, number)
 	if err != nil {
 		return nil, err
 	}
-	if len(loaded.proc.TypedMoney()) == 0 && loaded.Case.Parent != "" {
+	if len(loaded.Proc.TypedMoney()) == 0 && loaded.Case.Parent != "" {
 		return s.MoneyApprovers(ctx, loaded.Case.Parent)
 	}
 	events, err := s.loadMoneyEvents(ctx, loaded.Case)
-	return money.Read(loaded.proc, events).Approvers(), err
+	return money.Read(loaded.Proc, events).Approvers(), err
 }
 
 // loadPayment returns the payment that payer would record at a stage, for the unit and the period of a task. form is
@@ -47,7 +47,7 @@ func (s *Service) loadPayment(
 	ctx context.Context, loaded Loaded, stage procedure.Stage, t record.Task, payer procedure.Actor,
 	form json.RawMessage,
 ) (money.Payment, error) {
-	intake, err := s.IntakeOf(ctx, loaded.proc)
+	intake, err := s.IntakeOf(ctx, loaded.Proc)
 	if err != nil {
 		return money.Payment{}, err
 	}
@@ -56,7 +56,7 @@ func (s *Service) loadPayment(
 		return money.Payment{}, err
 	}
 
-	payment := money.NewPayment(loaded.proc, intake, events, stage, t.Set, payer, form)
+	payment := money.NewPayment(loaded.Proc, intake, events, stage, t.Set, payer, form)
 	payment.Open = loaded.stagesAwaitingAnswer()
 	if t.Stage == stage.Name && t.Unfinished() {
 		payment = payment.OfRound(t.Round)
@@ -65,7 +65,7 @@ func (s *Service) loadPayment(
 }
 
 func (loaded Loaded) stagesAwaitingAnswer() []procedure.Stage {
-	return slicex.Filter(loaded.proc.Stages, func(stage procedure.Stage) bool {
+	return slicex.Filter(loaded.Proc.Stages, func(stage procedure.Stage) bool {
 		return slices.ContainsFunc(loaded.Tasks, func(t record.Task) bool {
 			return t.Stage == stage.Name && t.Unfinished()
 		})
@@ -77,8 +77,8 @@ func (loaded Loaded) stagesAwaitingAnswer() []procedure.Stage {
 func (s *Service) describePayment(
 	ctx context.Context, loaded Loaded, name string, set procedure.Set, form json.RawMessage,
 ) (procedure.Findings, error) {
-	stage, _ := loaded.proc.Stage(name)
-	if !stage.CanPay() || len(loaded.proc.Amounts)+len(loaded.proc.Payees) == 0 {
+	stage, _ := loaded.Proc.Stage(name)
+	if !stage.CanPay() || len(loaded.Proc.Amounts)+len(loaded.Proc.Payees) == 0 {
 		return nil, nil
 	}
 
@@ -89,8 +89,8 @@ func (s *Service) describePayment(
 			continue
 		}
 		open = t
-		if loaded.holdsTask(t) {
-			payer = loaded.actorForTask(t)
+		if loaded.HoldsTask(t) {
+			payer = loaded.ActorForTask(t)
 		}
 	}
 
@@ -98,7 +98,7 @@ func (s *Service) describePayment(
 	if err != nil {
 		return nil, err
 	}
-	if payment.Hidden, err = loaded.hiddenFields(); err != nil {
+	if payment.Hidden, err = loaded.HiddenFields(); err != nil {
 		return nil, err
 	}
 
@@ -152,7 +152,7 @@ func (s *Service) doubtRefusedRecipient(
 
 // addPaymentDoubts adds to an answer that records a payment the doubts about it, and who is told of them.
 func (s *Service) addPaymentDoubts(ctx context.Context, loaded Loaded, t record.Task, a *Prepared) error {
-	stage, _ := loaded.proc.Stage(t.Stage)
+	stage, _ := loaded.Proc.Stage(t.Stage)
 	option, _ := stage.Option(a.Command.Answer)
 	if a.Command.Action != procedure.ActAnswer || !option.IsPayment() || !isDecidingTask(t) {
 		return nil
@@ -166,7 +166,7 @@ func (s *Service) addPaymentDoubts(ctx context.Context, loaded Loaded, t record.
 	if err != nil {
 		return err
 	}
-	if payment.Hidden, err = loaded.proc.Hidden(nil); err != nil { // all who see the case read the stored doubts
+	if payment.Hidden, err = loaded.Proc.Hidden(nil); err != nil { // all who see the case read the stored doubts
 		return err
 	}
 
@@ -181,7 +181,7 @@ func (s *Service) addPaymentDoubts(ctx context.Context, loaded Loaded, t record.
 	}
 
 	a.Input.warnings = slices.Concat(a.Input.warnings, payment.Doubts(), ofRefusal, ofInvoices)
-	if loaded.happened != nil && loaded.proc.Definition != "" { // a built-in procedure pays today's values
+	if loaded.happened != nil && loaded.Proc.Definition != "" { // a built-in procedure pays today's values
 		events, err := s.loadMoneyEvents(ctx, loaded.Case)
 		if err != nil {
 			return err
@@ -196,7 +196,7 @@ func (s *Service) addPaymentDoubts(ctx context.Context, loaded Loaded, t record.
 	}
 
 	for _, approval := range payment.ApprovalsOfOthers() {
-		coversMoney := len(approval.Amounts) > 0 || len(loaded.proc.Amounts) == 0
+		coversMoney := len(approval.Amounts) > 0 || len(loaded.Proc.Amounts) == 0
 		if coversMoney && approval.Actor.IsStaff() {
 			a.Input.toldOfPayment = record.AppendOnce(a.Input.toldOfPayment, approval.Holder)
 		}
@@ -220,9 +220,9 @@ func (s *Service) addPaymentDoubts(ctx context.Context, loaded Loaded, t record.
 func (loaded Loaded) findOutdated(
 	events []procedure.Event, t record.Task, day calendar.Date, dueSince time.Time,
 ) procedure.Findings {
-	stage, _ := loaded.proc.Stage(t.Stage)
+	stage, _ := loaded.Proc.Stage(t.Stage)
 	after := func(events []procedure.Event) money.Payment {
-		payment := money.NewPayment(loaded.proc, procedure.Intake{}, events, stage, t.Set, procedure.Actor{}, nil)
+		payment := money.NewPayment(loaded.Proc, procedure.Intake{}, events, stage, t.Set, procedure.Actor{}, nil)
 		return payment.OfRound(t.Round)
 	}
 	return after(events[:money.FindFormOfDay(events, day, dueSince)+1]).FindOutdated(after(events), t.ID)

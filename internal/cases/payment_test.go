@@ -145,7 +145,7 @@ func TestOnlyThePayersOwnPaymentIsDoubted(t *testing.T) {
 		loaded := w.load(t, "li")
 		var answer Prepared
 		answer.Command.Action, answer.Command.Answer = test.action, test.answer
-		answer.Command.Actor = loaded.who.Actor()
+		answer.Command.Actor = loaded.Who.Actor()
 
 		require.NoError(t, w.service.addPaymentDoubts(t.Context(), loaded, *w.review(), &answer))
 

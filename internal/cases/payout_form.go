@@ -41,7 +41,7 @@ func (s *Service) loadPayoutForm(ctx context.Context, loaded Loaded, t record.Ta
 	if err != nil {
 		return f, err
 	}
-	hidden, err := loaded.hiddenFields()
+	hidden, err := loaded.HiddenFields()
 	if err != nil {
 		return f, err
 	}
@@ -55,8 +55,8 @@ func (s *Service) loadPayoutForm(ctx context.Context, loaded Loaded, t record.Ta
 func (s *Service) newPayoutForm(
 	ctx context.Context, loaded Loaded, t record.Task, form json.RawMessage, hidden []string,
 ) (f payoutForm, _ error) {
-	if loaded.proc.Definition != "" {
-		published, err := s.Definitions.Published(ctx, loaded.proc.Kind, loaded.proc.Version)
+	if loaded.Proc.Definition != "" {
+		published, err := s.Definitions.Published(ctx, loaded.Proc.Kind, loaded.Proc.Version)
 		if published == nil {
 			return f, cmp.Or[error](err, ErrNoProcedure)
 		}
@@ -71,7 +71,7 @@ func (s *Service) newPayoutForm(
 	if err := json.Unmarshal(form, &f.values); err != nil {
 		return f, fmt.Errorf("the application of %s: %w", t.Case, err)
 	}
-	maps.Copy(f.values, loaded.proc.OwnValues(t.Stage, t.Set, form))
+	maps.Copy(f.values, loaded.Proc.OwnValues(t.Stage, t.Set, form))
 
 	f.Hidden = loaded.withFieldsOfTables(hidden)
 	f.Hidden = slices.DeleteFunc(f.Hidden, func(field string) bool { return f.values[field] != nil })
@@ -92,13 +92,13 @@ func (loaded Loaded) recipientFields(stage procedure.Stage) procedure.Payout {
 	if stage.Pays != nil {
 		return *stage.Pays
 	}
-	return money.GuessRecipients(loaded.proc)
+	return money.GuessRecipients(loaded.Proc)
 }
 
 // withFieldsOfTables returns a copy of hidden that also has the fields of the hidden tables.
 func (loaded Loaded) withFieldsOfTables(hidden []string) []string {
 	all := slices.Clone(hidden)
-	for _, table := range loaded.proc.Tables {
+	for _, table := range loaded.Proc.Tables {
 		if slices.Contains(hidden, table.Name) {
 			all = append(all, table.Fields...)
 		}

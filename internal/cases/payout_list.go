@@ -64,12 +64,12 @@ func (r *formReader) readPayments(ctx context.Context, list []record.Case, f pay
 			if of.Loaded, err = r.addReadersRights(ctx, batch, loaded); err != nil {
 				return nil, err
 			}
-			if of.hidden, err = of.hiddenFields(); err != nil {
+			if of.hidden, err = of.HiddenFields(); err != nil {
 				return nil, err
 			}
 			of.noted = newReading(ctx, loaded.Case, batch.private[number])
 		} else {
-			of.who = access.From(ctx)
+			of.Who = access.From(ctx)
 		}
 
 		found, err := r.service.readPayouts(ctx, of)
@@ -83,14 +83,14 @@ func (r *formReader) readPayments(ctx context.Context, list []record.Case, f pay
 
 // readPaidEvents returns what listTransfers needs of those cases that have a paying task, by case number.
 func (r *formReader) readPaidEvents(ctx context.Context, list []Loaded) (map[string][]procedure.Event, error) {
-	paying := slicex.Filter(list, func(l Loaded) bool { return r.wantsPayments(l.proc) && len(l.payingTasks()) > 0 })
+	paying := slicex.Filter(list, func(l Loaded) bool { return r.wantsPayments(l.Proc) && len(l.payingTasks()) > 0 })
 	if len(paying) == 0 {
 		return nil, nil
 	}
 
 	// The opening of a task matters to a sum only where the form has a row for each unit, or periods are paid.
 	needsOpenings := slices.ContainsFunc(paying, func(l Loaded) bool {
-		return len(l.proc.Tables) > 0 || money.PaysPeriodically(l.proc)
+		return len(l.Proc.Tables) > 0 || money.PaysPeriodically(l.Proc)
 	})
 	types := slicex.Filter(money.EventTypes(), func(t procedure.EventType) bool {
 		return t != procedure.TaskOpened || needsOpenings

@@ -13,21 +13,21 @@ import (
 // findDueTime returns since when the payment of a task is due. For a period, that may be before the task has opened.
 // answered is as in money.FindPeriod.
 func (loaded Loaded) findDueTime(events []procedure.Event, answered int, t record.Task) time.Time {
-	stage, _ := loaded.proc.Stage(t.Stage)
-	return cmp.Or(money.FindPeriod(loaded.proc, events, answered, stage, t.Round).Due, t.OpenedAt)
+	stage, _ := loaded.Proc.Stage(t.Stage)
+	return cmp.Or(money.FindPeriod(loaded.Proc, events, answered, stage, t.Round).Due, t.OpenedAt)
 }
 
 // listLaterPeriods returns what is owed for the periods that have ended before today, while the task of an earlier one
 // is open. A periodic payment has one open task at a time.
 func (r payoutReader) listLaterPeriods(open taskTransfer, today calendar.Date) (all []taskTransfer) {
 	t := open.task
-	stage, _ := r.proc.Stage(t.Stage)
-	periods := r.proc.PeriodRuns[t.Stage]
+	stage, _ := r.Proc.Stage(t.Stage)
+	periods := r.Proc.PeriodRuns[t.Stage]
 	if !t.Unfinished() || t.Set != (procedure.Set{}) || len(stage.Asks) > 0 || open.today.hides(periods.From) {
 		return nil
 	}
 
-	first, isKnown := money.FindFirstDay(r.proc, r.events, t.Stage)
+	first, isKnown := money.FindFirstDay(r.Proc, r.events, t.Stage)
 	for n := t.Round + 1; isKnown && n <= periods.Times && periods.LastDay(first, n).Before(today); n++ {
 		later := open
 		later.task.Round, later.task.Subject = n, periods.DescribePeriod(first, n)

@@ -54,9 +54,9 @@ func (s *Service) sendTransfer(
 ) (*ActionResult, error) {
 	a, err := s.prepareTransfer(ctx, id, moved, entered)
 	if err != nil {
-		return s.refuseOrReplay(ctx, call, Prepared{Case: a.Case}, err)
+		return s.RefuseOrReplay(ctx, call, Prepared{Case: a.Case}, err)
 	}
-	return s.storeAndDeliver(ctx, call, a.Case, nil, a.Command, a.Input)
+	return s.StoreAndDeliver(ctx, call, a.Case, nil, a.Command, a.Input)
 }
 
 var errPaymentChanged = procedure.Conflictf("payment.changed", "该笔款项的状态已变化，请刷新后核对。")
@@ -66,7 +66,7 @@ func (s *Service) prepareTransfer(
 	ctx context.Context, id string, moved procedure.Transfer, entered input,
 ) (a Prepared, _ error) {
 	number, _, _ := strings.Cut(strings.TrimPrefix(id, PaymentIDPrefix), ".")
-	loaded, err := s.loadForReading(ctx, number)
+	loaded, err := s.LoadForReading(ctx, number)
 	if err != nil {
 		return a, err
 	}
@@ -110,7 +110,7 @@ func (s *Service) prepareTransfer(
 // lastTransfer returns the last transfer of the task with an id. It is zero unless the task has paid one payee.
 func (p casePast) lastTransfer(id string) transfer {
 	t, pays := slicex.Find(p.payingTasks(), func(t record.Task) bool { return t.ID == id })
-	stage, _ := p.proc.Stage(t.Stage)
+	stage, _ := p.Proc.Stage(t.Stage)
 	if !pays || t.Unfinished() || p.recipientFields(stage).Each != "" {
 		return transfer{}
 	}
@@ -120,7 +120,7 @@ func (p casePast) lastTransfer(id string) transfer {
 
 // needsVoucherFile reports whether the answer to a paying task needed an attachment.
 func (loaded Loaded) needsVoucherFile(t record.Task) bool {
-	stage, _ := loaded.proc.Stage(t.Stage)
+	stage, _ := loaded.Proc.Stage(t.Stage)
 	option, _ := stage.Option(t.Answer)
 	return option.Attachment
 }
@@ -128,7 +128,7 @@ func (loaded Loaded) needsVoucherFile(t record.Task) bool {
 // payerOf returns the actor as which the user holds the post that has answered a paying task, or a refusal.
 func (loaded Loaded) payerOf(t record.Task) (procedure.Actor, *procedure.Error) {
 	for _, post := range []procedure.Holder{t.Holder, t.Post()} {
-		if by, holds := loaded.who.ActorFor(post, loaded.Case.Kind); holds {
+		if by, holds := loaded.Who.ActorFor(post, loaded.Case.Kind); holds {
 			return by, loaded.checkStageRecusal(by, t.Stage, post.Unit)
 		}
 	}
@@ -194,7 +194,7 @@ func describeTransfer(c procedure.CorrectedFields) []procedure.ChangedValue {
 // as a doubt, and reported to her superior.
 func (s *Service) guardRepeat(ctx context.Context, past casePast, due transfer, day calendar.Date, a *Prepared) error {
 	loaded, t := past.Loaded, due.task
-	stage, _ := loaded.proc.Stage(t.Stage)
+	stage, _ := loaded.Proc.Stage(t.Stage)
 	if pending := loaded.Case.Correction; pending != nil {
 		proposed, entered := correctedFieldsOf(past.stored[pending.Seq-1]), loaded.recipientFields(stage).Entered
 		isRecipient := func(field string) bool { return field == entered.Payee || field == entered.Account }
@@ -206,7 +206,7 @@ func (s *Service) guardRepeat(ctx context.Context, past casePast, due transfer, 
 	}
 
 	untilDay := past.stored[:money.FindFormOfDay(past.stored, day, due.dueSince)+1]
-	payment := money.NewPayment(loaded.proc, past.intake, untilDay, stage, t.Set, a.Command.Actor, nil)
+	payment := money.NewPayment(loaded.Proc, past.intake, untilDay, stage, t.Set, a.Command.Actor, nil)
 	if payment.IsRedirectedByPayer() {
 		return procedure.Conflictf("payment.own_payee",
 			"收款人或账号由您修改，未经他人确认。请由本岗位的其他人员核对后付款，或通过「更正」修改并经确认。")

@@ -120,7 +120,7 @@ func formAfter(events []procedure.Event) json.RawMessage {
 // describe returns the row of a transfer, or one for each unit that it pays.
 func (r payoutReader) describe(tr transfer, today payoutForm) []payout {
 	t := tr.task
-	stage, _ := r.proc.Stage(t.Stage)
+	stage, _ := r.Proc.Stage(t.Stage)
 	pays := r.recipientFields(stage)
 	form := r.formAt(tr, tr.inForce, today)
 
@@ -172,7 +172,7 @@ func (r payoutReader) describeReturn(returned transfer, row payments.Row) []stri
 // addObstacles notes on the row of a due transfer what speaks against paying it, given all transfers of its case.
 func (r payoutReader) addObstacles(p *payout, due taskTransfer, all []taskTransfer) {
 	if due.nth > 1 && r.hasStoppedPaying(due.dueSince) {
-		result := cmp.Or(r.Case.Result, r.proc.StateName(r.Case.State))
+		result := cmp.Or(r.Case.Result, r.Proc.StateName(r.Case.State))
 		p.stopped = "办件已结束（" + strings.TrimRight(result, "。") + "）"
 		p.Notes = append(p.Notes, p.stopped)
 	}
@@ -214,10 +214,10 @@ func (r payoutReader) findRefusal(due taskTransfer, all []taskTransfer) (returne
 // must not be shown.
 func (r payoutReader) readRecipient(tr taskTransfer) payments.Row {
 	tr.today.Hidden, tr.today.reading = nil, reading{note: func() {}}
-	stage, _ := r.proc.Stage(tr.task.Stage)
+	stage, _ := r.Proc.Stage(tr.task.Stage)
 	form := r.formAt(tr.transfer, tr.inForce, tr.today)
 	if tr.entered != nil {
-		form = tr.today.withValuesOf(r.proc, tr.task, tr.entered)
+		form = tr.today.withValuesOf(r.Proc, tr.task, tr.entered)
 	}
 	return form.describeRecipient(r.recipientFields(stage), r.Case)
 }
@@ -229,7 +229,7 @@ func (loaded Loaded) hasStoppedPaying(returned time.Time) bool {
 	switch {
 	case c.ClosedAt == nil:
 		return false
-	case money.PaysPeriodically(loaded.proc):
+	case money.PaysPeriodically(loaded.Proc):
 		return true
 	case c.ClosedAt.Before(returned):
 		return false
@@ -241,20 +241,20 @@ func (loaded Loaded) hasStoppedPaying(returned time.Time) bool {
 			last = t
 		}
 	}
-	stage, _ := loaded.proc.Stage(last.Stage)
+	stage, _ := loaded.Proc.Stage(last.Stage)
 	return c.State != procedure.Completed || stage.Amends != nil
 }
 
 // formAt returns the form of a transfer after the event with an index. What the payer has typed with her answer has
 // the corrections that precede the transfer's return: see isTypedByPayer.
 func (r payoutReader) formAt(tr transfer, at int, today payoutForm) payoutForm {
-	if r.proc.Definition == "" {
-		return today.withValuesOf(r.proc, tr.task, formAfter(tr.restated(r.events)))
+	if r.Proc.Definition == "" {
+		return today.withValuesOf(r.Proc, tr.task, formAfter(tr.restated(r.events)))
 	}
 
-	form := today.withValuesOf(r.proc, tr.task, formAfter(r.events[:at+1]))
-	if stage, _ := r.proc.Stage(tr.task.Stage); len(stage.Asks) > 0 {
-		corrected := today.withValuesOf(r.proc, tr.task, formAfter(tr.restated(r.events)))
+	form := today.withValuesOf(r.Proc, tr.task, formAfter(r.events[:at+1]))
+	if stage, _ := r.Proc.Stage(tr.task.Stage); len(stage.Asks) > 0 {
+		corrected := today.withValuesOf(r.Proc, tr.task, formAfter(tr.restated(r.events)))
 		for _, field := range stage.Asks {
 			form.values[field] = corrected.values[field]
 		}
@@ -281,7 +281,7 @@ func (r payoutReader) addVoucher(p *payout, tr transfer, form payoutForm) {
 		return
 	}
 
-	stage, _ := r.proc.Stage(tr.task.Stage)
+	stage, _ := r.Proc.Stage(tr.task.Stage)
 	if stage.Pays != nil {
 		_ = json.Unmarshal(form.Show(stage.Pays.Entered.Voucher), &p.Voucher) // a field without a value has no text
 	}
@@ -328,10 +328,10 @@ func (s *Service) withVouchers(ctx context.Context, all []payout) ([]payments.Ro
 
 // describeLaterChanges returns a note for each change of the recipient and of the amount since a transfer.
 func (r payoutReader) describeLaterChanges(tr transfer, today payoutForm) (notes []string) {
-	if tr.inForce == len(r.events)-1 || r.proc.Definition == "" {
+	if tr.inForce == len(r.events)-1 || r.Proc.Definition == "" {
 		return nil
 	}
-	stage, _ := r.proc.Stage(tr.task.Stage)
+	stage, _ := r.Proc.Stage(tr.task.Stage)
 	pays := r.recipientFields(stage)
 
 	was := r.formAt(tr, tr.inForce, today).describeRecipient(pays, r.Case)
@@ -388,8 +388,8 @@ func (r payoutReader) addActions(p *payout) {
 	}
 	p.NeedsFile = r.needsVoucherFile(p.task)
 
-	stage, _ := r.proc.Stage(p.task.Stage)
-	payment := money.NewPayment(r.proc, procedure.Intake{}, r.events, stage, p.task.Set, payer, nil)
+	stage, _ := r.Proc.Stage(p.task.Stage)
+	payment := money.NewPayment(r.Proc, procedure.Intake{}, r.events, stage, p.task.Set, payer, nil)
 	payment.Open = r.stagesAwaitingAnswer()
 	for _, doubt := range doubtsOfRepeat(payment) {
 		p.Notes = append(p.Notes, doubt.Message+"，请核实；如仍付款，本提示将留档并告知上级")
@@ -416,7 +416,7 @@ func (r payoutReader) divideAmongUnits(whole payout, listed json.RawMessage) []p
 	return slicex.Map(units, func(unit string) payout {
 		p := whole
 		p.ID = PaymentIDPrefix + t.ID + "." + unit
-		p.Payee, p.Notes = r.who.Units()[unit].Name, nil
+		p.Payee, p.Notes = r.Who.Units()[unit].Name, nil
 
 		next, _ := slicex.Find(receipts, func(o record.Task) bool { return o.Seq > t.Seq && o.Post().Unit == unit })
 		if p.State == payments.Paid && next.Answer == procedure.Missing {

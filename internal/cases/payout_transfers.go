@@ -58,9 +58,9 @@ func isPayingStage(p procedure.Procedure, stage procedure.Stage) bool {
 
 // hasPaid reports whether the answer to a task records a payment of a designed procedure.
 func (loaded Loaded) hasPaid(t record.Task) bool {
-	stage, _ := loaded.proc.Stage(t.Stage)
+	stage, _ := loaded.Proc.Stage(t.Stage)
 	option, _ := stage.Option(t.Answer)
-	return loaded.proc.Definition != "" && t.State == record.TaskDone && t.Added == "" && option.IsPayment()
+	return loaded.Proc.Definition != "" && t.State == record.TaskDone && t.Added == "" && option.IsPayment()
 }
 
 // answerDay returns the day on which the step of an answered task took place.
@@ -72,10 +72,10 @@ func answerDay(t record.Task) calendar.Date {
 // a payment, it is due until all have.
 func (loaded Loaded) payingTasks() (tasks []record.Task) {
 	for _, t := range loaded.Tasks {
-		stage, _ := loaded.proc.Stage(t.Stage)
+		stage, _ := loaded.Proc.Stage(t.Stage)
 		option, _ := stage.Option(t.Answer)
 		isPaid := t.State == record.TaskDone && option.IsPayment()
-		if t.Added != "" || !isPayingStage(loaded.proc, stage) || (!isPaid && !t.Unfinished()) {
+		if t.Added != "" || !isPayingStage(loaded.Proc, stage) || (!isPaid && !t.Unfinished()) {
 			continue
 		}
 
@@ -95,7 +95,7 @@ func (loaded Loaded) payingTasks() (tasks []record.Task) {
 
 // hasFailedSigning reports whether the round of a task that several must sign has ended without their consent.
 func (loaded Loaded) hasFailedSigning(t record.Task) bool {
-	stage, _ := loaded.proc.Stage(t.Stage)
+	stage, _ := loaded.Proc.Stage(t.Stage)
 	var seats, signed int64
 	for _, o := range loaded.Tasks {
 		isInRound := o.Stage == t.Stage && o.Set == t.Set && o.Round == t.Round && o.Added == ""
@@ -165,7 +165,7 @@ func (loaded Loaded) listTransfers(events []procedure.Event, t record.Task) []tr
 // firstDayPaid returns the day of the transfer that the answer to a task records: the form's, if the stage asks for it.
 func (loaded Loaded) firstDayPaid(events []procedure.Event, t record.Task) calendar.Date {
 	day := answerDay(t)
-	if stage, _ := loaded.proc.Stage(t.Stage); stage.DayField != "" {
+	if stage, _ := loaded.Proc.Stage(t.Stage); stage.DayField != "" {
 		var values map[string]json.RawMessage
 		_ = json.Unmarshal(formAfter(events), &values)   // it is a stored form
 		_ = json.Unmarshal(values[stage.DayField], &day) // a field without a value leaves the answer's day
@@ -233,19 +233,19 @@ func (tr transfer) restated(events []procedure.Event) []procedure.Event {
 
 // readSum returns the amount of a transfer.
 func (loaded Loaded) readSum(events []procedure.Event, tr transfer) money.Sum {
-	stage, _ := loaded.proc.Stage(tr.task.Stage)
+	stage, _ := loaded.Proc.Stage(tr.task.Stage)
 	sumAfter := func(events []procedure.Event) money.Sum {
-		payment := money.NewPayment(loaded.proc, procedure.Intake{}, events, stage, tr.task.Set, procedure.Actor{}, nil)
+		payment := money.NewPayment(loaded.Proc, procedure.Intake{}, events, stage, tr.task.Set, procedure.Actor{}, nil)
 		if tr.task.Unfinished() || len(events) <= tr.answered {
 			return payment.SumToPay()
 		}
 		return payment.SumPaidBy(tr.task.ID)
 	}
-	if loaded.proc.Definition == "" { // its reports count the corrected amount too
+	if loaded.Proc.Definition == "" { // its reports count the corrected amount too
 		return sumAfter(tr.restated(events))
 	}
 
-	period := money.FindPeriod(loaded.proc, events, tr.answered, stage, tr.task.Round)
+	period := money.FindPeriod(loaded.Proc, events, tr.answered, stage, tr.task.Round)
 	if found, exists := period.FindForm(events, tr.decided, max(tr.decided, tr.inForce+1)); exists {
 		return found.Sum
 	}
@@ -279,7 +279,7 @@ func (tr transfer) explainNoSum(sum money.Sum, hides func(field string) bool) st
 func (loaded Loaded) isTypedByPayer(stage procedure.Stage, fields []string) bool {
 	isAsked := func(field string) bool { return slices.Contains(stage.Asks, field) }
 	return slices.ContainsFunc(fields, func(field string) bool {
-		return isAsked(field) || slices.ContainsFunc(loaded.proc.AmountSources[field], isAsked)
+		return isAsked(field) || slices.ContainsFunc(loaded.Proc.AmountSources[field], isAsked)
 	})
 }
 

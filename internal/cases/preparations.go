@@ -151,7 +151,7 @@ func (s *Service) preparationView(ctx context.Context, p record.Preparation) (*P
 		p.Content.Form = kind.Renewed(p.Content.Form)
 	}
 
-	files, err := s.loadAttachments(ctx, p.Content.Files)
+	files, err := s.LoadAttachments(ctx, p.Content.Files)
 	return &PreparationView{
 		Preparation: p,
 		KindName:    kind.Name,
@@ -169,7 +169,7 @@ func (s *Service) Preparation(ctx context.Context, id string) (*PreparationView,
 	}
 
 	if p.Case != "" && len(p.Content.Form) > 0 {
-		loaded, err := s.loadUnscoped(ctx, p.Case) // the right to read p does not depend on seeing its case
+		loaded, err := s.LoadUnscoped(ctx, p.Case) // the right to read p does not depend on seeing its case
 		if err != nil {
 			return nil, err
 		}

@@ -33,13 +33,13 @@ func preparationID(task string) string { return idempotency.SubKey("preparation"
 // give it. It returns nil unless the user assists that post and t is open, not the user's own, not assigned by name and
 // asks no private field. The clerks of a case assist its organiser.
 func (loaded Loaded) signerForTask(t record.Task) *access.Principal {
-	if !t.Unfinished() || t.Holder.User != "" || loaded.holdsTask(t) || loaded.asksPrivateField(t) {
+	if !t.Unfinished() || t.Holder.User != "" || loaded.HoldsTask(t) || loaded.asksPrivateField(t) {
 		return nil
 	}
-	if isActiveClerk(loaded.clerks, loaded.who.User.ID) && t.Holder.IsSame(loaded.organiser()) {
-		return loaded.who.AsSignerFor(t.Holder)
+	if isActiveClerk(loaded.clerks, loaded.Who.User.ID) && t.Holder.IsSame(loaded.organiser()) {
+		return loaded.Who.AsSignerFor(t.Holder)
 	}
-	for _, signer := range loaded.who.AsSigners() {
+	for _, signer := range loaded.Who.AsSigners() {
 		if t.Holder.IsHeldBy(signer.Actor()) {
 			return signer
 		}
@@ -48,11 +48,11 @@ func (loaded Loaded) signerForTask(t record.Task) *access.Principal {
 }
 
 func (loaded Loaded) asksPrivateField(t record.Task) bool {
-	stage, _ := loaded.proc.Stage(t.Stage)
+	stage, _ := loaded.Proc.Stage(t.Stage)
 	if len(stage.Asks) == 0 {
 		return false
 	}
-	private, _ := loaded.proc.Hidden(nil) // a layout that cannot be read fails the page of the case
+	private, _ := loaded.Proc.Hidden(nil) // a layout that cannot be read fails the page of the case
 	return slices.ContainsFunc(stage.Asks, func(field string) bool { return slices.Contains(private, field) })
 }
 
@@ -126,7 +126,7 @@ func (s *Service) listAssistedTasks(ctx context.Context) ([]record.Task, error) 
 // TasksAwaitingDraft returns the organiser's open tasks whose answer the clerks of a case may only draft, and for which
 // no draft waits for signing. It needs no session.
 func (s *Service) TasksAwaitingDraft(ctx context.Context, number string) ([]record.Task, error) {
-	loaded, err := s.loadUnscoped(ctx, number)
+	loaded, err := s.LoadUnscoped(ctx, number)
 	if err != nil {
 		return nil, err
 	}
@@ -148,7 +148,7 @@ func (s *Service) TasksAwaitingDraft(ctx context.Context, number string) ([]reco
 // PreparingDetail returns the page of a case for an assistant who prepares one of its tasks. It shows what the
 // assistant may read, and its actions are the answers of that task.
 func (s *Service) PreparingDetail(ctx context.Context, task string) (*CaseDetail, error) {
-	loaded, t, err := s.loadTask(ctx, task)
+	loaded, t, err := s.LoadTask(ctx, task)
 	if err != nil {
 		return nil, err
 	}
@@ -169,7 +169,7 @@ func (s *Service) PreparingDetail(ctx context.Context, task string) (*CaseDetail
 	if err := s.addBriefs(ctx, loaded, d, func(v TaskView) bool { return v.ID == task }); err != nil {
 		return nil, err
 	}
-	if loaded, _, err = s.loadTask(access.NewContext(ctx, signer), task); err != nil {
+	if loaded, _, err = s.LoadTask(access.NewContext(ctx, signer), task); err != nil {
 		return nil, err
 	}
 	if loaded.branches, err = s.loadBranches(ctx, loaded); err != nil {
@@ -214,7 +214,7 @@ func (s *Service) restoreHiddenFields(
 	if childPrefill(t) != nil {
 		return form, nil, nil
 	}
-	if hidden, err = loaded.hiddenFields(); err != nil || len(form) == 0 {
+	if hidden, err = loaded.HiddenFields(); err != nil || len(form) == 0 {
 		return form, hidden, err
 	}
 	current, err := s.Reader.CaseForm(ctx, loaded.Case.Number)
@@ -227,7 +227,7 @@ func (s *Service) restoreHiddenFields(
 // PrepareAnswer validates an assistant's answer as if the task's holder gave it, and stores it as a preparation for the
 // holder to submit. It replaces the task's earlier preparation, but refuses if another assistant's is still waiting.
 func (s *Service) PrepareAnswer(ctx context.Context, task string, b TaskAction) (*PreparationView, error) {
-	loaded, t, err := s.loadTask(ctx, task)
+	loaded, t, err := s.LoadTask(ctx, task)
 	if err != nil {
 		return nil, err
 	}
@@ -284,7 +284,7 @@ func (s *Service) PrepareAnswer(ctx context.Context, task string, b TaskAction) 
 	}
 
 	if i := slices.IndexFunc(all, func(old record.Preparation) bool { return old.ID == p.ID }); i >= 0 {
-		if old := all[i]; old.State == record.PreparationWaiting && old.By != loaded.who.User.ID {
+		if old := all[i]; old.State == record.PreparationWaiting && old.By != loaded.Who.User.ID {
 			return nil, errTaken(old)
 		}
 		p.Version = all[i].Version
@@ -316,11 +316,11 @@ func (s *Service) loadPreparedAnswer(ctx context.Context, loaded Loaded, t recor
 			return nil, err
 		}
 
-		hidden, err := loaded.hiddenFields()
+		hidden, err := loaded.HiddenFields()
 		if err != nil {
 			return nil, err
 		}
-		unread := slices.DeleteFunc(slices.Clone(loaded.proc.Withheld.Names), func(c procedure.RollNames) bool {
+		unread := slices.DeleteFunc(slices.Clone(loaded.Proc.Withheld.Names), func(c procedure.RollNames) bool {
 			return !slices.Contains(p.Content.Hidden, c.Path())
 		})
 		if len(loaded.withheld.Names) == 0 {

@@ -19,7 +19,7 @@ func TestADeputySubmitsAPreparedAnswerButNoFiling(t *testing.T) {
 	t.Parallel()
 	may := func(task string) sampleRule[bool] {
 		prepared := record.Preparation{Unit: "street", Role: procedure.StreetHead, Task: task}
-		return ruleOf(t, func(s *sample) bool { return canSubmitPreparation(s.who, prepared) })
+		return ruleOf(t, func(s *sample) bool { return canSubmitPreparation(s.Who, prepared) })
 	}
 	may("").gives(true, "the signer files", asHead)
 	may("").gives(false, "his deputy files", asHead, asDeputy)

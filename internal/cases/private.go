@@ -27,36 +27,36 @@ func IsExaminer(ctx context.Context) bool {
 	return access.From(ctx).Has(examinerRoles...)
 }
 
-// hiddenFields returns the form fields that the user may not read. Auditors and supervisors read all fields, and the
+// HiddenFields returns the form fields that the user may not read. Auditors and supervisors read all fields, and the
 // applicant all entered ones. Others read the private fields of the stages that they hold. A computed field is hidden
 // only once it has a value. A caller that shows the user the other fields must note that: see Loaded.reading.
-func (loaded Loaded) hiddenFields() ([]string, error) {
+func (loaded Loaded) HiddenFields() ([]string, error) {
 	if loaded.isUnrecorded {
-		return loaded.proc.Hidden(nil)
+		return loaded.Proc.Hidden(nil)
 	}
 
 	_, applicant := loaded.applicantActor()
 	applicant = applicant && !loaded.isPartyToCase()
-	if (applicant && len(loaded.proc.Computed) == 0) || loaded.who.Has(examinerRoles...) {
+	if (applicant && len(loaded.Proc.Computed) == 0) || loaded.Who.Has(examinerRoles...) {
 		return nil, nil
 	}
 
 	var stages, entered []string
 	for _, t := range loaded.Tasks {
-		stage, _ := loaded.proc.Stage(t.Stage)
+		stage, _ := loaded.Proc.Stage(t.Stage)
 		switch {
 		case loaded.checkTaskRecusal(t) != nil:
 		case loaded.holdsAssignedPost(t):
 			stages = append(stages, t.Stage)
-		case t.Unfinished() && loaded.holdsTask(t) && loaded.takesForm(t):
+		case t.Unfinished() && loaded.HoldsTask(t) && loaded.takesForm(t):
 			// the user was handed a task that asks for these fields
 			entered = append(entered, stage.Asks...)
 		}
 	}
 
-	hidden, err := loaded.proc.Hidden(stages)
+	hidden, err := loaded.Proc.Hidden(stages)
 	return slices.DeleteFunc(hidden, func(field string) bool {
-		if slices.Contains(loaded.proc.Computed, field) && loaded.proc.Definition == "" {
+		if slices.Contains(loaded.Proc.Computed, field) && loaded.Proc.Definition == "" {
 			return slices.Contains(loaded.uncomputed, field)
 		}
 		return applicant || slices.Contains(entered, field)
@@ -95,11 +95,11 @@ func uncomputedFields(p procedure.Procedure, read func() (json.RawMessage, error
 // isPartyToCase reports whether the form names the user, or a unit of the user, as a party. It is always false for
 // the case's filer.
 func (loaded Loaded) isPartyToCase() bool {
-	if len(loaded.parties) == 0 || loaded.who.User.ID == loaded.Case.Initiator {
+	if len(loaded.parties) == 0 || loaded.Who.User.ID == loaded.Case.Initiator {
 		return false
 	}
 	return procedure.Recusal{Parties: loaded.parties}.Reason(
-		newPerson(loaded.who.User.ID, loaded.who.User.Name, loaded.who.Posts), "",
+		newPerson(loaded.Who.User.ID, loaded.Who.User.Name, loaded.Who.Posts), "",
 	) != ""
 }
 
@@ -110,15 +110,15 @@ func (loaded Loaded) holdsAssignedPost(t record.Task) bool {
 		return loaded.holdsCommunityPost(t.Stage) || loaded.isAbleClerk()
 	}
 
-	stage, known := loaded.proc.Stage(t.Stage)
+	stage, known := loaded.Proc.Stage(t.Stage)
 	post := t.Post()
 	if post.IsMissing() {
 		post = t.Holder
 	}
 
 	// The task was opened for a named holder of a post and then transferred to the user, who may hold that post too.
-	if post.User != "" && post.Role != "" && loaded.holdsTask(t) {
-		if _, successor := loaded.who.ActorFor(procedure.Holder{
+	if post.User != "" && post.Role != "" && loaded.HoldsTask(t) {
+		if _, successor := loaded.Who.ActorFor(procedure.Holder{
 			Unit: post.Unit,
 			Role: post.Role,
 		}, loaded.Case.Kind); successor {
@@ -126,7 +126,7 @@ func (loaded Loaded) holdsAssignedPost(t record.Task) bool {
 		}
 	}
 
-	by, acts := loaded.who.ActorFor(post, loaded.Case.Kind)
+	by, acts := loaded.Who.ActorFor(post, loaded.Case.Kind)
 	// Rows of earlier releases do not record who transferred a task, so check that the stage could have assigned it to
 	// this kind of post.
 	named := !known ||
@@ -150,7 +150,7 @@ func (loaded Loaded) holdsAssignedPost(t record.Task) bool {
 // would not: transferred is for a transfer, and shared for asking a helper or an added signer. A hint is "" if
 // there is no such field.
 func (loaded Loaded) privateFieldNotes(t record.Task) (transferred, shared string) {
-	all, _ := loaded.proc.Hidden(nil) // a layout that cannot be read fails the page of the case
+	all, _ := loaded.Proc.Hidden(nil) // a layout that cannot be read fails the page of the case
 	all = slices.DeleteFunc(all, func(field string) bool { return slices.Contains(loaded.uncomputed, field) })
 	if len(all) == 0 {
 		return "", ""
@@ -159,7 +159,7 @@ func (loaded Loaded) privateFieldNotes(t record.Task) (transferred, shared strin
 		return "接收人也可查看本次更正涉及的保密内容。", "接收人无法查看保密字段的修改内容。"
 	}
 
-	named, _ := loaded.proc.Fields()
+	named, _ := loaded.Proc.Fields()
 	note := func(except []string) string {
 		var titles []string
 		for _, field := range all {
@@ -173,8 +173,8 @@ func (loaded Loaded) privateFieldNotes(t record.Task) (transferred, shared strin
 		return "「" + strings.Join(titles, "」「") + "」仅本环节的岗位可查看，接收人无法查看。"
 	}
 
-	hidden, _ := loaded.proc.Hidden([]string{t.Stage})
-	stage, _ := loaded.proc.Stage(t.Stage)
+	hidden, _ := loaded.Proc.Hidden([]string{t.Stage})
+	stage, _ := loaded.Proc.Stage(t.Stage)
 	return note(slices.Concat(hidden, stage.Asks)), note(hidden)
 }
 
@@ -285,7 +285,7 @@ func (loaded Loaded) withheldEventFiles(e procedure.Event, hidden []string) []st
 	var corrected procedure.CorrectedFields
 	isHidden := func(field string) bool { return slices.Contains(hidden, field) }
 	asksForHidden := func(name string) bool {
-		stage, _ := loaded.proc.Stage(name)
+		stage, _ := loaded.Proc.Stage(name)
 		return slices.ContainsFunc(stage.Asks, isHidden)
 	}
 
@@ -293,7 +293,7 @@ func (loaded Loaded) withheldEventFiles(e procedure.Event, hidden []string) []st
 		_ = json.Unmarshal(e.Data, &corrected) // the store refuses an unreadable payload
 		isOfHiddenAnswer := func(o procedure.CorrectedOpinion) bool { return asksForHidden(o.Stage) }
 		// A bank's slip shows the account. Whoever confirms the return must see it.
-		showsHiddenPayee := corrected.Transfer != nil && slices.ContainsFunc(loaded.proc.Payees, isHidden) &&
+		showsHiddenPayee := corrected.Transfer != nil && slices.ContainsFunc(loaded.Proc.Payees, isHidden) &&
 			!(loaded.isConfirming() && loaded.Case.Correction.Seq == e.Seq)
 		if showsHiddenPayee || slices.ContainsFunc(corrected.Fields, isHidden) ||
 			slices.ContainsFunc(corrected.Opinions, isOfHiddenAnswer) {
@@ -408,10 +408,10 @@ func editMembers(
 
 // HiddenFields returns a case that the user sees, and the names of the form fields that the user may not read.
 func (s *Service) HiddenFields(ctx context.Context, number string) (record.Case, []string, error) {
-	loaded, err := s.loadCurrent(ctx, number)
+	loaded, err := s.LoadCurrent(ctx, number)
 	if err != nil {
 		return record.Case{}, nil, err
 	}
-	hidden, err := loaded.hiddenFields()
+	hidden, err := loaded.HiddenFields()
 	return loaded.Case, hidden, err
 }

@@ -13,12 +13,12 @@ import (
 func TestWhoReadsAPrivateField(t *testing.T) {
 	t.Parallel()
 	rule := ruleOf(t, func(s *sample) bool {
-		hidden, err := s.hiddenFields()
+		hidden, err := s.Loaded.HiddenFields()
 		require.NoError(t, err)
 		return !slices.Contains(hidden, "phone")
 	})
 
-	computed := func(s *sample) { s.proc.Computed = []string{"phone"} }
+	computed := func(s *sample) { s.Proc.Computed = []string{"phone"} }
 	rule.gives(true, "the post of its stage")
 	rule.gives(true, "after its answer", officeAgreed)
 	rule.gives(false, "recused", userIsParty)
@@ -30,7 +30,7 @@ func TestWhoReadsAPrivateField(t *testing.T) {
 	rule.gives(false, "the filer, if it is computed", asFiler, computed)
 	rule.gives(true, "it is not computed yet", asFiler, computed, func(s *sample) { s.uncomputed = []string{"phone"} })
 	rule.gives(true, "a definition computes it", asFiler, computed, ofDefinition)
-	rule.gives(true, "another field is computed", asFiler, func(s *sample) { s.proc.Computed = []string{"amount"} })
+	rule.gives(true, "another field is computed", asFiler, func(s *sample) { s.Proc.Computed = []string{"amount"} })
 	rule.gives(false, "an added signer", taskOfSigner, stageAsks("phone"))
 	rule.gives(false, "he was handed the task", taskHandedOn)
 	rule.gives(true, "and must fill in the field", taskHandedOn, stageAsks("phone"))
@@ -60,7 +60,7 @@ func TestWhenAnotherPostThanTheSeatsCountsAsAssigned(t *testing.T) {
 	rule.gives(true, "the head stands in", asHead, func(s *sample) {
 		s.stage.Silence, s.task.Holder.Role = procedure.Noted, procedure.StreetHead
 	})
-	rule.gives(false, "never a system", atTarget, asSystem(), func(s *sample) { s.task.Holder.User = s.who.User.ID })
+	rule.gives(false, "never a system", atTarget, asSystem(), func(s *sample) { s.task.Holder.User = s.Who.User.ID })
 	rule.gives(false, "a colleague has it by name", atTarget, func(s *sample) { s.task.Holder.User = "wang" })
 	fromColleague := func(s *sample) {
 		s.task.Seat = &procedure.Holder{Unit: "street", Role: procedure.StreetOffice, User: "wang"}

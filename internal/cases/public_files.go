@@ -93,7 +93,7 @@ func (s *Service) followReplacements(ctx context.Context, of PublishedFile) ([]P
 	if of.Withdrawal == nil || of.Withdrawal.Replacement == nil {
 		return nil, nil
 	}
-	files, err := s.loadAttachments(ctx, of.Withdrawal.Replacement.Files)
+	files, err := s.LoadAttachments(ctx, of.Withdrawal.Replacement.Files)
 	if err != nil {
 		return nil, err
 	}
@@ -112,7 +112,7 @@ func (s *Service) followReplacements(ctx context.Context, of PublishedFile) ([]P
 func (s *Service) loadPublicFiles(ctx context.Context, c record.Case) ([]PublishedFile, error) {
 	all := []PublishedFile{}
 	p, _ := s.Procedure(c.Kind)
-	list := s.extension(p).Publications
+	list := s.ExtensionOf(p).Publications
 	if list == nil {
 		return all, nil
 	}
@@ -144,7 +144,7 @@ func (s *Service) loadPublicFiles(ctx context.Context, c record.Case) ([]Publish
 func (s *Service) archiveWithdrawals(
 	ctx context.Context, loaded Loaded, list *Archive, files []record.Attachment,
 ) error {
-	if s.extension(loaded.proc).Publications == nil {
+	if s.ExtensionOf(loaded.Proc).Publications == nil {
 		return nil
 	}
 

@@ -29,7 +29,7 @@ func (s *Service) PublicFiles(ctx context.Context, number string) ([]PublishedFi
 
 // loadPublicFilesForUser returns the result of PublicFiles and, unless that is empty, the record of the case.
 func (s *Service) loadPublicFilesForUser(ctx context.Context, number string) (casePast, []PublishedFile, error) {
-	loaded, err := s.loadForReading(ctx, number)
+	loaded, err := s.LoadForReading(ctx, number)
 	if err != nil {
 		return casePast{}, nil, err
 	}
@@ -45,7 +45,7 @@ func (s *Service) loadPublicFilesForUser(ctx context.Context, number string) (ca
 	for i, f := range files {
 		_, mayWithdraw := past.withdrawerOf(f)
 		files[i].MayWithdraw = mayWithdraw && f.Withdrawal == nil
-		_, files[i].MayReplace = f.replacerAs(loaded.who, loaded.Case)
+		_, files[i].MayReplace = f.replacerAs(loaded.Who, loaded.Case)
 	}
 	return past, files, nil
 }
@@ -139,7 +139,7 @@ func (s *Service) ReplaceFile(ctx context.Context, number, id string, ids []stri
 		return w, err
 	}
 
-	by, may := file.replacerAs(past.who, past.Case)
+	by, may := file.replacerAs(past.Who, past.Case)
 	switch {
 	case !file.isOwedIn(past.Case):
 		return w, procedure.Conflictf("file.not_owed", "该文件无需补发，或已补发。")

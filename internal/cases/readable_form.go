@@ -21,12 +21,12 @@ func (f ReadableForm) Show(field string) json.RawMessage {
 
 // ReadableForm returns a case's current form, as far as the session may read it.
 func (s *Service) ReadableForm(ctx context.Context, number string) (ReadableForm, error) {
-	loaded, err := s.loadCurrent(ctx, number)
+	loaded, err := s.LoadCurrent(ctx, number)
 	if err != nil {
 		return ReadableForm{}, err
 	}
 	form := ReadableForm{reading: loaded.reading(ctx)}
-	if form.Hidden, err = loaded.hiddenFields(); err != nil {
+	if form.Hidden, err = loaded.HiddenFields(); err != nil {
 		return ReadableForm{}, err
 	}
 

@@ -111,8 +111,8 @@ func HasReplies(p procedure.Procedure) bool {
 
 // withoutShared returns hidden without the fields that the applicant has shared, if the user has held a task.
 func (loaded Loaded) withoutShared(hidden []string, form json.RawMessage) []string {
-	if !loaded.isUnrecorded && slices.ContainsFunc(loaded.Tasks, loaded.holdsTask) {
-		return loaded.proc.Unshared(hidden, form)
+	if !loaded.isUnrecorded && slices.ContainsFunc(loaded.Tasks, loaded.HoldsTask) {
+		return loaded.Proc.Unshared(hidden, form)
 	}
 	return hidden
 }
@@ -214,8 +214,8 @@ func (r *formReader) readBatch(ctx context.Context, list []record.Case) (batch f
 			return batch, err
 		}
 		batch.cases = append(batch.cases, Loaded{
-			now:   s.Clock.Now(),
-			proc:  version.proc,
+			Now:   s.Clock.Now(),
+			Proc:  version.proc,
 			filed: version.filed,
 			Case:  kase,
 		})
@@ -250,7 +250,7 @@ func (r *formReader) readBatch(ctx context.Context, list []record.Case) (batch f
 		return batch, err
 	}
 	for i := range list {
-		batch.cases[i].who = readers[i]
+		batch.cases[i].Who = readers[i]
 	}
 
 	batch.clerked, err = s.Lists.CasesWithClerks(ctx, numbers)
@@ -266,21 +266,21 @@ func (r *formReader) findVersion(ctx context.Context, kase record.Case, start pr
 	}
 
 	loaded := Loaded{Case: kase}
-	if loaded.proc, err = r.service.ProcedureOf(ctx, kase.Kind, kase.Version); err != nil {
+	if loaded.Proc, err = r.service.ProcedureOf(ctx, kase.Kind, kase.Version); err != nil {
 		return formVersion{}, err
 	}
 	if loaded, err = r.service.applyPinnedRules(ctx, loaded); err != nil {
 		return formVersion{}, err
 	}
-	private, err := loaded.proc.Private()
+	private, err := loaded.Proc.Private()
 
 	r.versions[key] = formVersion{
-		proc:         loaded.proc,
+		proc:         loaded.Proc,
 		filed:        loaded.filed,
 		private:      private,
-		isRestricted: len(private) > 0 || !loaded.proc.Withheld.IsEmpty(),
-		hasReplies:   HasReplies(loaded.proc),
-		hasPayments:  r.wantsPayments(loaded.proc),
+		isRestricted: len(private) > 0 || !loaded.Proc.Withheld.IsEmpty(),
+		hasReplies:   HasReplies(loaded.Proc),
+		hasPayments:  r.wantsPayments(loaded.Proc),
 	}
 	return r.versions[key], err
 }
@@ -289,14 +289,14 @@ func (r *formReader) findVersion(ctx context.Context, kase record.Case, start pr
 // passed addReadersRights.
 func (batch formBatch) show(loaded Loaded) (ShownForm, error) {
 	form := batch.forms[loaded.Case.Number]
-	shown := ShownForm{Number: loaded.Case.Number, Schema: loaded.proc.Schema, UI: loaded.proc.UI, Values: form}
+	shown := ShownForm{Number: loaded.Case.Number, Schema: loaded.Proc.Schema, UI: loaded.Proc.UI, Values: form}
 	paidEvents := batch.paidEvents[loaded.Case.Number]
 	if !batch.restricted[loaded.Case.Number] {
 		shown.Paid = loaded.addUpPaid(paidEvents, nil)
 		return shown, nil
 	}
 
-	hidden, err := loaded.hiddenFields()
+	hidden, err := loaded.HiddenFields()
 	if err != nil {
 		return ShownForm{}, err
 	}
@@ -316,7 +316,7 @@ func (batch formBatch) show(loaded Loaded) (ShownForm, error) {
 func (r *formReader) addReadersRights(ctx context.Context, batch formBatch, loaded Loaded) (_ Loaded, err error) {
 	s := r.service
 	form := func() (json.RawMessage, error) { return batch.forms[loaded.Case.Number], nil }
-	if loaded.uncomputed, err = uncomputedFields(loaded.proc, form); err != nil {
+	if loaded.uncomputed, err = uncomputedFields(loaded.Proc, form); err != nil {
 		return loaded, err
 	}
 	if loaded.correctors, err = s.loadCorrectors(ctx, loaded); err != nil {
@@ -326,19 +326,19 @@ func (r *formReader) addReadersRights(ctx context.Context, batch formBatch, load
 		return loaded, err
 	}
 
-	if loaded.parties, err = s.listNamedParties(ctx, loaded.proc, form); err != nil {
+	if loaded.parties, err = s.listNamedParties(ctx, loaded.Proc, form); err != nil {
 		return loaded, err
 	}
 	if loaded.parties, err = r.withPastStaffIfReader(ctx, loaded); err != nil {
 		return loaded, err
 	}
 
-	if loaded.proc.Clerks.HoldTasks || slices.Contains(batch.clerked, loaded.Case.Number) {
+	if loaded.Proc.Clerks.HoldTasks || slices.Contains(batch.clerked, loaded.Case.Number) {
 		if loaded, err = s.loadClerks(ctx, loaded); err != nil {
 			return loaded, err
 		}
 	}
-	if loaded.proc.Withheld.IsEmpty() {
+	if loaded.Proc.Withheld.IsEmpty() {
 		return loaded, nil
 	}
 	return s.applyWithheld(ctx, loaded)
@@ -370,15 +370,15 @@ func (r *formReader) withPastStaffIfReader(ctx context.Context, loaded Loaded) (
 
 // readsAs reports whether a recusal of an account applies to the session: see checkStageRecusal.
 func (loaded Loaded) readsAs(user string) bool {
-	for _, holder := range loaded.who.TokenHolders {
+	for _, holder := range loaded.Who.TokenHolders {
 		if holder.User.ID == user {
 			return true
 		}
 	}
-	for _, delegation := range loaded.who.Represents {
+	for _, delegation := range loaded.Who.Represents {
 		if delegation.From == user {
 			return true
 		}
 	}
-	return loaded.who.User.ID == user
+	return loaded.Who.User.ID == user
 }

@@ -54,7 +54,7 @@ func newReading(ctx context.Context, kase record.Case, private map[string][]stri
 
 // reading returns what notes the case's private values for the request of ctx.
 func (loaded Loaded) reading(ctx context.Context) reading {
-	private, _ := loaded.proc.Private() // a layout that cannot be read fails hiddenFields
+	private, _ := loaded.Proc.Private() // a layout that cannot be read fails hiddenFields
 	return newReading(ctx, loaded.Case, private)
 }
 

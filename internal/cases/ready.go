@@ -49,7 +49,7 @@ func (s *Service) sweepReadyTasks(ctx context.Context, desk record.Desk) {
 // awaitsPosts reports whether a case has an unfinished task in its module's Extension.StageAwaitingPosts.
 func (s *Service) awaitsPosts(desk record.Desk) bool {
 	p, _ := s.Procedure(desk.Case.Kind)
-	stage := s.extension(p).StageAwaitingPosts
+	stage := s.ExtensionOf(p).StageAwaitingPosts
 	return slices.ContainsFunc(desk.Tasks, func(t record.Task) bool { return t.Stage == stage && t.Unfinished() })
 }
 
@@ -89,23 +89,23 @@ func (s *Service) endTasks(ctx context.Context, number string, ends func(procedu
 func (s *Service) endNextTask(
 	ctx context.Context, number string, ends func(procedure.Stage) bool, tried []record.Task,
 ) (*record.Task, error) {
-	loaded, err := s.loadUnscoped(ctx, number)
+	loaded, err := s.LoadUnscoped(ctx, number)
 	if err != nil {
 		return nil, err
 	}
 
-	loaded.who = access.From(ctx)
+	loaded.Who = access.From(ctx)
 	// The blockers of other tasks may need a signed-in user.
 	concerned := slicex.Filter(loaded.Tasks, func(t record.Task) bool {
-		stage, _ := loaded.proc.Stage(t.Stage)
+		stage, _ := loaded.Proc.Stage(t.Stage)
 		return ends(stage) || stage.Interrupts
 	})
-	if loaded.blockers, err = s.loadBlockers(ctx, loaded.proc, concerned); err != nil {
+	if loaded.blockers, err = s.loadBlockers(ctx, loaded.Proc, concerned); err != nil {
 		return nil, err
 	}
 
 	for _, t := range concerned {
-		stage, _ := loaded.proc.Stage(t.Stage)
+		stage, _ := loaded.Proc.Stage(t.Stage)
 		wasTried := slices.ContainsFunc(tried, func(o record.Task) bool {
 			return o.Stage == t.Stage && o.Holder == t.Holder
 		})
@@ -126,7 +126,7 @@ func (s *Service) endNextTask(
 
 // prepareReadyAnswer returns the system's answer to a task, or nil if the task needs a person.
 func (s *Service) prepareReadyAnswer(ctx context.Context, loaded Loaded, t record.Task) (*record.Command, error) {
-	stage, _ := loaded.proc.Stage(t.Stage)
+	stage, _ := loaded.Proc.Stage(t.Stage)
 	for _, option := range stage.Options {
 		blocker := loaded.blockers[t.ID][option.Answer]
 		takesForm := stage.EditsForm && !option.Last

@@ -40,7 +40,7 @@ func (s *Service) loadParties(
 		return nil, err
 	}
 
-	if ofModule := s.extension(kind).Parties; ofModule != nil {
+	if ofModule := s.ExtensionOf(kind).Parties; ofModule != nil {
 		more, err := ofModule(ctx, kind, number)
 		if err != nil {
 			return nil, err
@@ -80,8 +80,8 @@ func (s *Service) loadCorrectors(ctx context.Context, loaded Loaded) ([]procedur
 	if len(loaded.Case.Correctors) == 0 {
 		return nil, nil
 	}
-	intake, err := s.IntakeOf(ctx, loaded.proc)
-	omitted := slices.Concat(intake.Corrections.Clerical, loaded.proc.TypedMoney())
+	intake, err := s.IntakeOf(ctx, loaded.Proc)
+	omitted := slices.Concat(intake.Corrections.Clerical, loaded.Proc.TypedMoney())
 	isOmitted := func(field string) bool { return slices.Contains(omitted, field) }
 	return slicex.Map(loaded.Case.Correctors, func(c procedure.Corrector) procedure.Corrector {
 		c.Fields = slices.DeleteFunc(slices.Clone(c.Fields), isOmitted)
@@ -93,12 +93,12 @@ func (s *Service) loadCorrectors(ctx context.Context, loaded Loaded) ([]procedur
 // the case, its clerks, the users whose amounts, work or corrections it confirms, and those who answered for the
 // community whose election it judges.
 func (loaded Loaded) stageRecusal(name string) procedure.Recusal {
-	stage, known := loaded.proc.Stage(name)
+	stage, known := loaded.Proc.Stage(name)
 	if !known {
 		return procedure.Recusal{}
 	}
 
-	r := procedure.NewRecusal(loaded.Case.Filer(), loaded.proc.ExcludesApplicant(stage, loaded.Case.InitiatorRole),
+	r := procedure.NewRecusal(loaded.Case.Filer(), loaded.Proc.ExcludesApplicant(stage, loaded.Case.InitiatorRole),
 		stage.Excludes, loaded.parties)
 	r.Parties = append(r.Parties, loaded.authorsAsParties(stage, r.Applicant)...)
 	r.Parties = append(r.Parties, loaded.clerksAsParties(stage)...)
@@ -108,7 +108,7 @@ func (loaded Loaded) stageRecusal(name string) procedure.Recusal {
 
 	for _, c := range loaded.correctors {
 		isApplicant := r.Applicant != nil && r.Applicant.User == c.User
-		if !isApplicant && loaded.proc.ExcludesCorrector(stage, c) {
+		if !isApplicant && loaded.Proc.ExcludesCorrector(stage, c) {
 			r.Parties = append(r.Parties, procedure.Party{User: c.User, Why: "更正过本环节需审批的内容"})
 		}
 	}
@@ -184,21 +184,21 @@ func newPerson(user, name string, posts []record.Post) procedure.Person {
 // represented in filing it.
 func (loaded Loaded) checkStageRecusal(by procedure.Actor, stage, postUnit string) *procedure.Error {
 	r := loaded.stageRecusal(stage)
-	s, _ := loaded.proc.Stage(stage)
-	if why := r.Reason(newPerson(loaded.who.User.ID, loaded.who.User.Name, loaded.who.Posts), postUnit); why != "" {
+	s, _ := loaded.Proc.Stage(stage)
+	if why := r.Reason(newPerson(loaded.Who.User.ID, loaded.Who.User.Name, loaded.Who.Posts), postUnit); why != "" {
 		return procedure.MustRecuse("您", why, s.Title)
 	}
 
-	if loaded.who.Service != nil && r.Applicant != nil { // a system may answer in a case that it or its unit has filed
+	if loaded.Who.Service != nil && r.Applicant != nil { // a system may answer in a case that it or its unit has filed
 		r.Applicant = &procedure.Actor{User: r.Applicant.User, For: r.Applicant.For}
 	}
-	for _, h := range loaded.who.TokenHolders {
+	for _, h := range loaded.Who.TokenHolders {
 		if why := r.Reason(newPerson(h.User.ID, h.User.Name, h.Posts), postUnit); why != "" {
 			return procedure.MustRecuse("该令牌的持有人", why, s.Title)
 		}
 	}
 
-	for _, d := range loaded.who.Represents {
+	for _, d := range loaded.Who.Represents {
 		if why := r.Reason(newPerson(d.From, d.FromName, d.Posts), postUnit); d.From == by.For && why != "" {
 			return procedure.MustRecuse("您代理的"+d.Delegator(), why, s.Title)
 		}
@@ -209,7 +209,7 @@ func (loaded Loaded) checkStageRecusal(by procedure.Actor, stage, postUnit strin
 
 // checkTaskRecusal returns a refusal if the user must be recused from a task.
 func (loaded Loaded) checkTaskRecusal(t record.Task) *procedure.Error {
-	return loaded.checkStageRecusal(loaded.actorForTask(t), t.Stage, assignedPost(loaded.Tasks, t).Unit)
+	return loaded.checkStageRecusal(loaded.ActorForTask(t), t.Stage, assignedPost(loaded.Tasks, t).Unit)
 }
 
 // decidingActions are the actions on a task that decide it, or choose who does.
@@ -235,7 +235,7 @@ func (loaded Loaded) checkServerRules(c procedure.Command) *procedure.Error {
 	}
 
 	// The form of an answer is in force at once, and an optional stage can end before the added signer has acted.
-	stage, _ := loaded.proc.Stage(t.Stage)
+	stage, _ := loaded.Proc.Stage(t.Stage)
 	if c.Action == procedure.ActAddAfter && (stage.Irrevocable || (stage.Optional && stage.EditsForm)) {
 		return procedure.NoSignerAfter(stage)
 	}
@@ -245,17 +245,17 @@ func (loaded Loaded) checkServerRules(c procedure.Command) *procedure.Error {
 // CheckRecusal returns an error if the session must recuse itself from a stage of a case that it sees. It is for routes
 // that do a stage's work outside its task, such as entering count sheets and issuing ballot papers.
 func (s *Service) CheckRecusal(ctx context.Context, number, stage string) error {
-	loaded, err := s.loadWithoutDeadlines(ctx, number)
+	loaded, err := s.LoadWithoutDeadlines(ctx, number)
 	if err != nil {
 		return err
 	}
-	postUnit := loaded.who.Active.Unit
+	postUnit := loaded.Who.Active.Unit
 	for _, t := range loaded.Tasks {
 		if t.Stage == stage {
 			postUnit = assignedPost(loaded.Tasks, t).Unit
 		}
 	}
-	if no := loaded.checkStageRecusal(loaded.who.Actor(), stage, postUnit); no != nil {
+	if no := loaded.checkStageRecusal(loaded.Who.Actor(), stage, postUnit); no != nil {
 		return no
 	}
 	return nil
@@ -263,7 +263,7 @@ func (s *Service) CheckRecusal(ctx context.Context, number, stage string) error 
 
 // newSeating returns the rules for choosing today's holders of a stage, with its recusals.
 func (s *Service) newSeating(loaded Loaded, name string, staffing procedure.Staffing) procedure.Seating {
-	stage, _ := loaded.proc.Stage(name)
+	stage, _ := loaded.Proc.Stage(name)
 	return procedure.Seating{
 		Staffing:    staffing,
 		District:    loaded.Case.District,
@@ -305,8 +305,8 @@ func (s *Service) checkTarget(ctx context.Context, loaded Loaded, t record.Task,
 	}
 
 	option, _ := procedure.Stage{Options: t.Options}.Option(c.Answer)
-	stages := loaded.proc.Stages
-	if confirmation, _ := loaded.proc.Stage(procedure.ConfirmationStage); t.Stage == confirmation.Name {
+	stages := loaded.Proc.Stages
+	if confirmation, _ := loaded.Proc.Stage(procedure.ConfirmationStage); t.Stage == confirmation.Name {
 		stages = []procedure.Stage{confirmation}
 	}
 

@@ -15,12 +15,12 @@ import (
 // loadAuthors returns the authors of a case's money. It returns nil unless an open task approves money, or
 // names who acts next.
 func (s *Service) loadAuthors(ctx context.Context, loaded Loaded) ([]money.Author, error) {
-	fields := loaded.proc.TypedMoney()
+	fields := loaded.Proc.TypedMoney()
 	dependsOnAuthors := func(t record.Task) bool {
 		if !t.Unfinished() {
 			return false
 		}
-		stage, _ := loaded.proc.Stage(t.Stage)
+		stage, _ := loaded.Proc.Stage(t.Stage)
 		namesHolder := slices.ContainsFunc(stage.Options, func(o procedure.Option) bool { return o.To != nil })
 		return namesHolder || slices.ContainsFunc(fields, stage.IsApprovalOf)
 	}
@@ -35,7 +35,7 @@ func (s *Service) loadAuthors(ctx context.Context, loaded Loaded) ([]money.Autho
 	if err != nil {
 		return nil, err
 	}
-	authors := money.Read(loaded.proc, events).Authors
+	authors := money.Read(loaded.Proc, events).Authors
 	if _, isPast := procedure.PastOf(ctx, loaded.Case.Number); !isPast {
 		s.authors.PutCase(loaded.Case, authors)
 	}
@@ -46,7 +46,7 @@ func (s *Service) loadAuthors(ctx context.Context, loaded Loaded) ([]money.Autho
 // recusedAuthors returns the authors of the values that a stage approves.
 func (loaded Loaded) recusedAuthors(stage procedure.Stage) []money.Author {
 	return slices.DeleteFunc(slices.Clone(loaded.authors), func(a money.Author) bool {
-		return !a.IsRecusedFrom(loaded.proc, stage)
+		return !a.IsRecusedFrom(loaded.Proc, stage)
 	})
 }
 
@@ -59,7 +59,7 @@ func (loaded Loaded) authorsAsParties(stage procedure.Stage, applicant *procedur
 		}
 		for _, user := range author.Users() {
 			if applicant == nil || applicant.User != user {
-				why := verb + "本环节需审批的「" + money.TitleOf(loaded.proc, author.Field) + "」"
+				why := verb + "本环节需审批的「" + money.TitleOf(loaded.Proc, author.Field) + "」"
 				parties = append(parties, procedure.Party{Kind: procedure.Authoring, User: user, Why: why})
 			}
 		}

@@ -16,13 +16,13 @@ func TestWhoIsRecusedFromATask(t *testing.T) {
 	rule := ruleOf(t, func(s *sample) bool { return s.checkTaskRecusal(*s.task) != nil })
 	heldBy := func(user string) func(*sample) {
 		return func(s *sample) {
-			s.who.TokenHolders = []access.Account{{User: record.User{ID: user}, Posts: []record.Post{{Unit: "bureau"}}}}
+			s.Who.TokenHolders = []access.Account{{User: record.User{ID: user}, Posts: []record.Post{{Unit: "bureau"}}}}
 		}
 	}
 
 	system := func(s *sample) {
 		asSystem(record.ScopeAnswer)(s)
-		s.who.Posts = nil
+		s.Who.Posts = nil
 	}
 	corrected := func(s *sample) {
 		s.correctors = []procedure.Corrector{{User: "li", Role: procedure.DepartmentClerk, Fields: []string{"amount"}}}
@@ -32,7 +32,7 @@ func TestWhoIsRecusedFromATask(t *testing.T) {
 	rule.gives(false, "a party whom the stage admits", userIsParty, func(s *sample) { s.stage.Excludes = nil })
 	rule.gives(true, "the applicant", func(s *sample) { s.Case.Initiator = "li" })
 	rule.gives(true, "a second post in the applying unit", func(s *sample) {
-		s.who.Posts = append(s.who.Posts, record.Post{Unit: "bureau"})
+		s.Who.Posts = append(s.Who.Posts, record.Post{Unit: "bureau"})
 	})
 	rule.gives(false, "the stage is in the applying unit", func(s *sample) { s.Case.Unit = "street" })
 	rule.gives(false, "a deputy", asDeputy)
@@ -51,13 +51,13 @@ func TestWhoIsRecusedFromATask(t *testing.T) {
 		s.stage.Reviews = []string{"payee"}
 	})
 	rule.gives(false, "his correction is only proposed", func(s *sample) {
-		s.Case.Correction = &procedure.PendingCorrection{By: s.who.Actor()}
+		s.Case.Correction = &procedure.PendingCorrection{By: s.Who.Actor()}
 	})
 }
 
 func TestNobodyConfirmsHisOwnWork(t *testing.T) {
 	t.Parallel()
-	confirms := func(s *sample) { s.proc.Stages[1].Confirms = []string{"review"} }
+	confirms := func(s *sample) { s.Proc.Stages[1].Confirms = []string{"review"} }
 	rule := ruleOf(t, func(s *sample) bool { return s.checkTaskRecusal(*s.other) != nil }, officeAgreed, confirms)
 
 	repeated := func(seq int64) func(*sample) {
@@ -85,7 +85,7 @@ func TestWhoHasAnsweredForACommunityDoesNotJudgeItsElection(t *testing.T) {
 	t.Parallel()
 	election := func(s *sample) {
 		s.task.Holder = procedure.Holder{Unit: "community", Role: procedure.ElectionCommittee}
-		s.proc.Stages[1].Excludes = []procedure.PartyKind{procedure.Electing}
+		s.Proc.Stages[1].Excludes = []procedure.PartyKind{procedure.Electing}
 	}
 	rule := ruleOf(t, func(s *sample) bool { return s.checkTaskRecusal(*s.other) != nil }, election, officeAgreed)
 	rule.gives(true, "he has moved to the street since")
@@ -95,7 +95,7 @@ func TestWhoHasAnsweredForACommunityDoesNotJudgeItsElection(t *testing.T) {
 	rule.gives(false, "the task was handed to the street", func(s *sample) {
 		s.task.Seat, s.task.Holder = new(s.task.Holder), s.other.Holder
 	})
-	rule.gives(false, "the stage does not judge", func(s *sample) { s.proc.Stages[1].Excludes = nil })
+	rule.gives(false, "the stage does not judge", func(s *sample) { s.Proc.Stages[1].Excludes = nil })
 }
 
 func TestNoSignerFollowsAnAnswerThatTakesEffectAtOnce(t *testing.T) {

@@ -42,12 +42,12 @@ func (s *Service) MarkTaskForm(ctx context.Context, task string, form json.RawMe
 	fields = slicex.Filter(fields, func(field string) bool { return !slices.Contains(checked.hidden, field) })
 
 	loaded, t := checked.loaded, checked.task
-	typed := required.Form{Schema: loaded.proc.Schema, Values: checked.form, Today: s.Clock.Today()}
+	typed := required.Form{Schema: loaded.Proc.Schema, Values: checked.form, Today: s.Clock.Today()}
 	if opens := childPrefill(t); opens != nil {
 		child, _ := s.Procedure(opens.Kind)
 		typed.Schema = child.Schema
 		typed.Check = func(values json.RawMessage) ([]procedure.Finding, error) {
-			_, c, err := s.checkChildForm(access.NewContext(ctx, loaded.who), t, loaded.actorForTask(t), values)
+			_, c, err := s.checkChildForm(access.NewContext(ctx, loaded.Who), t, loaded.ActorForTask(t), values)
 			return c.Findings, err
 		}
 		return typed.Mark(fields)
@@ -72,7 +72,7 @@ func (s *Service) MarkTaskForm(ctx context.Context, task string, form json.RawMe
 // counts as emptied.
 func (s *Service) MarkCorrection(ctx context.Context, number string, in CorrectionRequest, fields []string,
 ) (*required.FieldMarks, error) {
-	loaded, err := s.loadForReading(ctx, number)
+	loaded, err := s.LoadForReading(ctx, number)
 	if err != nil {
 		return nil, err
 	}
@@ -93,7 +93,7 @@ func (s *Service) MarkCorrection(ctx context.Context, number string, in Correcti
 		return nil, err
 	}
 	return required.Form{
-		Schema: loaded.proc.Schema,
+		Schema: loaded.Proc.Schema,
 		Values: in.Values,
 		Today:  s.Clock.Today(),
 		Check:  check,

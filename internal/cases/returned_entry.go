@@ -44,7 +44,7 @@ func (loaded Loaded) findReturnedTask(t record.Task) *record.Task {
 		return nil
 	}
 
-	stage, _ := loaded.proc.Stage(cause.Stage)
+	stage, _ := loaded.Proc.Stage(cause.Stage)
 	option, _ := stage.Option(cause.Answer)
 	if !option.Returns && option.Effect != procedure.Back {
 		return nil
@@ -62,8 +62,8 @@ func (loaded Loaded) findReturnedTask(t record.Task) *record.Task {
 // loadReturnedFields returns the fields that the stage of t writes, as far as the user may read them. It returns nil
 // for a stage whose form starts from its former values anyway, as all stages of a definition do.
 func (s *Service) loadReturnedFields(ctx context.Context, loaded Loaded, t record.Task) (json.RawMessage, error) {
-	stage, _ := loaded.proc.Stage(t.Stage)
-	if !stage.Anew || loaded.proc.Definition != "" {
+	stage, _ := loaded.Proc.Stage(t.Stage)
+	if !stage.Anew || loaded.Proc.Definition != "" {
 		return nil, nil
 	}
 
@@ -72,13 +72,13 @@ func (s *Service) loadReturnedFields(ctx context.Context, loaded Loaded, t recor
 		return nil, err
 	}
 
-	hidden, err := loaded.hiddenFields()
+	hidden, err := loaded.HiddenFields()
 	if err != nil {
 		return nil, err
 	}
 
 	isReadable := func(field string) bool { return !slices.Contains(hidden, field) }
-	fields := slicex.Filter(loaded.proc.Writable(t.Stage), isReadable)
+	fields := slicex.Filter(loaded.Proc.Writable(t.Stage), isReadable)
 	form, err := copyFields(withoutNames(stored, loaded.withheld.Names), json.RawMessage("{}"), fields)
 	loaded.reading(ctx).noteForm(form)
 	return form, err

@@ -33,7 +33,7 @@ func TestWhichAnswerAReturnedTaskStartsFrom(t *testing.T) {
 	rule.gives("review", "the one that was sent back")
 	rule.gives("", "nothing was sent back", headHasAgreed)
 	rule.gives("review", "the answer is declared as a return", headHasAgreed, func(s *sample) {
-		s.proc.Stages[1].Options[0].Returns = true
+		s.Proc.Stages[1].Options[0].Returns = true
 	})
 	rule.gives("", "no answer came before it", func(s *sample) { s.Loaded.Tasks[2].OpenedAt = noonOf(12) })
 	rule.gives("", "not that of another unit", func(s *sample) { s.task.Holder.Unit = "next street" })

@@ -20,7 +20,7 @@ func checkRevised(o Action, c answerForm) error {
 // checkStaffed refuses the answer o if its target post (to) has no enabled holder today. It checks only
 // procedures defined as data.
 func (s *Service) checkStaffed(ctx context.Context, loaded Loaded, o Action, to *procedure.Holder) error {
-	if o.Needs.To == nil || loaded.proc.Definition == "" || to == nil || to.User != "" {
+	if o.Needs.To == nil || loaded.Proc.Definition == "" || to == nil || to.User != "" {
 		return nil
 	}
 	users, err := s.holdersOn(ctx, *to, s.Clock.Today())

@@ -31,15 +31,15 @@ func (s *Service) WithDistrictRules(
 
 // applyPinnedRules returns the case with the steps, periods and legal bases that were in force when its case was filed.
 func (s *Service) applyPinnedRules(ctx context.Context, loaded Loaded) (_ Loaded, err error) {
-	if loaded.proc.Pack == "" {
+	if loaded.Proc.Pack == "" {
 		return loaded, nil
 	}
 	loaded.filed, err = s.pinnedRules.get(loaded.Case, func() (procedure.Filing, error) {
 		return s.Filed(ctx, loaded.Case.Number)
 	})
 	if err == nil {
-		loaded.proc, err = loaded.proc.ForFiling(loaded.filed).Under(loaded.filed)
-		loaded.Tasks = withTodaysAnswers(loaded.proc, loaded.Tasks)
+		loaded.Proc, err = loaded.Proc.ForFiling(loaded.filed).Under(loaded.filed)
+		loaded.Tasks = withTodaysAnswers(loaded.Proc, loaded.Tasks)
 	}
 	return loaded, err
 }

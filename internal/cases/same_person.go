@@ -14,7 +14,7 @@ import (
 func (loaded Loaded) otherUnitsByTask() map[string][]string {
 	type key struct{ user, segment string }
 	keyOf := func(t record.Task) (_ key, answered bool) {
-		stage, _ := loaded.proc.Stage(t.Stage)
+		stage, _ := loaded.Proc.Stage(t.Stage)
 		return key{t.ActorUser, stage.Segment}, t.State == record.TaskDone && t.ActorUser != ""
 	}
 

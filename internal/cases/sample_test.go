@@ -31,7 +31,7 @@ type sample struct {
 
 func newSample() *sample {
 	s := &sample{}
-	s.now = inOctober(15).Start().Add(9 * time.Hour)
+	s.Now = inOctober(15).Start().Add(9 * time.Hour)
 	s.Case = record.Case{
 		Kind:          "grant",
 		State:         procedure.Running,
@@ -39,7 +39,7 @@ func newSample() *sample {
 		Initiator:     "sun",
 		InitiatorRole: procedure.DepartmentClerk,
 	}
-	s.proc = procedure.Procedure{
+	s.Proc = procedure.Procedure{
 		Kind:      "grant",
 		Initiator: procedure.DepartmentClerk,
 		Schema:    []byte(`{"properties":{"amount":{},"payee":{},"phone":{}}}`),
@@ -59,7 +59,7 @@ func newSample() *sample {
 			},
 		},
 	}
-	for _, stage := range s.proc.Stages {
+	for _, stage := range s.Proc.Stages {
 		s.Loaded.Tasks = append(s.Loaded.Tasks, record.Task{
 			ID:       stage.Name,
 			Stage:    stage.Name,
@@ -71,7 +71,7 @@ func newSample() *sample {
 			OpenedAt: inOctober(12).Start(),
 		})
 	}
-	s.stage = &s.proc.Stages[0]
+	s.stage = &s.Proc.Stages[0]
 	s.task = &s.Loaded.Tasks[0]
 	s.other = &s.Loaded.Tasks[1]
 	s.other.State = record.TaskClosed
@@ -136,7 +136,7 @@ func eventWithData(t *testing.T, kind procedure.EventType, payload any) procedur
 func asUser(id, unit string, role procedure.Role) func(*sample) {
 	return func(s *sample) {
 		post := record.Post{Unit: unit, Role: role}
-		s.who = &access.Principal{
+		s.Who = &access.Principal{
 			User:     record.User{ID: id},
 			Active:   post,
 			Posts:    []record.Post{post},
@@ -154,22 +154,22 @@ func asOutsider(s *sample)        { asUser("wu", "elsewhere", procedure.StreetOf
 
 // asDeputy replaces the user by an outsider who represents him.
 func asDeputy(s *sample) {
-	absent := access.Delegated{Delegation: record.Delegation{From: s.who.User.ID}, Posts: s.who.Posts}
+	absent := access.Delegated{Delegation: record.Delegation{From: s.Who.User.ID}, Posts: s.Who.Posts}
 	asOutsider(s)
-	s.who.Represents = []access.Delegated{absent}
+	s.Who.Represents = []access.Delegated{absent}
 }
 
 func asSystem(scopes ...string) func(*sample) {
 	return func(s *sample) {
-		account := record.ServiceAccount{Code: "hotline", Scopes: scopes, Kinds: []procedure.Kind{s.proc.Kind}}
+		account := record.ServiceAccount{Code: "hotline", Scopes: scopes, Kinds: []procedure.Kind{s.Proc.Kind}}
 		asUser(account.User(), "bureau", procedure.Service)(s)
-		s.who.Service = &account
+		s.Who.Service = &account
 	}
 }
 
 // userIsParty names the present user in the form, as a party whom the review excludes.
 func userIsParty(s *sample) {
-	s.parties = []procedure.Party{{Kind: "payee", User: s.who.User.ID}}
+	s.parties = []procedure.Party{{Kind: "payee", User: s.Who.User.ID}}
 	s.stage.Excludes = []procedure.PartyKind{"payee"}
 }
 
@@ -194,7 +194,7 @@ func taskHandedOn(s *sample) {
 }
 
 func taskReopened(s *sample) { s.task.State = record.TaskOpen }
-func ofDefinition(s *sample) { s.proc.Definition = "digest" }
+func ofDefinition(s *sample) { s.Proc.Definition = "digest" }
 func caseEnded(s *sample)    { s.Case.State = procedure.Completed }
 
 func answerIs(answer procedure.Answer) func(*sample) {

@@ -235,7 +235,7 @@ func (loaded Loaded) postsInRound(t record.Task) (posts []procedure.Holder, open
 func (s *Service) planNewAssignments(
 	ctx context.Context, loaded Loaded, seating procedure.Seating, t record.Task,
 ) ([]procedure.Assignment, error) {
-	stage, _ := loaded.proc.Stage(t.Stage)
+	stage, _ := loaded.Proc.Stage(t.Stage)
 	seated, open := loaded.postsInRound(t)
 	if !open || !stage.Seat.CanGrow() {
 		return nil, nil
@@ -267,7 +267,7 @@ func (s *Service) planNewAssignments(
 // hasOnlyNewHolders reports whether t is a mandatory task that is overdue, and all its holders were appointed
 // after its last day.
 func (loaded Loaded) hasOnlyNewHolders(ctx context.Context, seating procedure.Seating, t record.Task) (bool, error) {
-	if stage, _ := loaded.proc.Stage(t.Stage); t.Day == "" || t.Day >= seating.Day || stage.Silence != procedure.Duty {
+	if stage, _ := loaded.Proc.Stage(t.Stage); t.Day == "" || t.Day >= seating.Day || stage.Silence != procedure.Duty {
 		return false, nil
 	}
 	people, err := seating.Staffing.Incumbents(ctx, t.Holder, seating.Day)
@@ -284,7 +284,7 @@ func (loaded Loaded) postToRestore(
 		return nil, nil
 	}
 	from := t.Recused.From
-	stage, _ := loaded.proc.Stage(t.Stage)
+	stage, _ := loaded.Proc.Stage(t.Stage)
 	isOfStage := from.Role == stage.Seat.Role || from.Role.StandsInFor(stage.Seat.Role)
 	if from.User != "" || !isOfStage || from.Role == t.Holder.Role {
 		return nil, nil // the party was a transferee, and the task is with its own post
@@ -353,7 +353,7 @@ func (s *Service) planReassignment(
 
 	if recused.To == nil {
 		seated, _ := loaded.postsInRound(task)
-		stage, _ := loaded.proc.Stage(task.Stage)
+		stage, _ := loaded.Proc.Stage(task.Stage)
 		post.Role = cmp.Or(post.Role, stage.Seat.Role) // a person whom an answer has named has no role
 		if recused.To, err = seating.FindSubstitute(ctx, post, append(seated, taken...)); err != nil {
 			return nil, err

@@ -32,7 +32,7 @@ type Secretariat struct {
 
 // IsSecretariat reports whether a post enters the results of a procedure's meeting.
 func (s *Service) IsSecretariat(post record.Post, p procedure.Procedure) bool {
-	secretariat := s.extension(p).Secretariat
+	secretariat := s.ExtensionOf(p).Secretariat
 	return secretariat != nil && post.Carries(secretariat.Role)
 }
 
@@ -40,9 +40,9 @@ func (s *Service) IsSecretariat(post record.Post, p procedure.Procedure) bool {
 // other users it returns the active post and false.
 func (loaded Loaded) secretaryActor() (procedure.Actor, bool) {
 	if loaded.secretariat == nil {
-		return loaded.who.Actor(), false
+		return loaded.Who.Actor(), false
 	}
-	return findActorInDistrict(loaded.who, loaded.secretariat.Role, loaded.Case.District, loaded.Case.Kind)
+	return findActorInDistrict(loaded.Who, loaded.secretariat.Role, loaded.Case.District, loaded.Case.Kind)
 }
 
 // findActorInDistrict returns the user as an actor with a role in any unit of a district, or the active post and false.
@@ -97,7 +97,7 @@ func listUnitsAboveStreets(units record.Tree, isWanted func(record.Unit) bool) (
 // closeReviewActions returns a list with the one action that closes the review, or nil if the procedure has no
 // secretariat.
 func (loaded Loaded) closeReviewActions() []Action {
-	review, found := loaded.proc.ClosableReview()
+	review, found := loaded.Proc.ClosableReview()
 	if loaded.secretariat == nil || !found {
 		return nil
 	}
@@ -139,7 +139,7 @@ func (loaded Loaded) isDecidedByMeeting() bool {
 // firstDayOfMeeting returns the first day on which the meeting that is now awaited can have been held: the one on which
 // the hearings were over and the review began. It is zero if the case has come to the meeting without a review.
 func (loaded Loaded) firstDayOfMeeting() (day calendar.Date) {
-	review, _ := loaded.proc.ClosableReview()
+	review, _ := loaded.Proc.ClosableReview()
 	for _, t := range slices.Backward(loaded.Tasks) {
 		isUndecided := t.State != record.TaskDone || t.Added != ""
 		switch {
@@ -163,9 +163,9 @@ func (loaded Loaded) mayNotReadMinutes() bool {
 
 	_, isSecretary := loaded.secretaryActor()
 	decides := slices.ContainsFunc(loaded.Tasks, func(t record.Task) bool {
-		return t.Stage == loaded.secretariat.Stage && loaded.holdsTask(t)
+		return t.Stage == loaded.secretariat.Stage && loaded.HoldsTask(t)
 	})
-	return !isSecretary && !decides && !loaded.who.Has(slices.Concat(loaded.secretariat.Attendants, examinerRoles)...)
+	return !isSecretary && !decides && !loaded.Who.Has(slices.Concat(loaded.secretariat.Attendants, examinerRoles)...)
 }
 
 // hasMinutes reports whether the files of e are the minutes of a meeting.

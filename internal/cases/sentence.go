@@ -20,11 +20,11 @@ func (s *Service) describeCase(
 	sit := procedure.Situation{
 		Now:       now,
 		State:     loaded.Case.State,
-		Ending:    cmp.Or(loaded.Case.EndName, loaded.proc.Ending(loaded.Case.State)),
+		Ending:    cmp.Or(loaded.Case.EndName, loaded.Proc.Ending(loaded.Case.State)),
 		Result:    loaded.Case.NotedResult(),
 		Closed:    loaded.Case.ClosedAt,
 		Suspended: loaded.Case.Suspended,
-		AtOnce:    loaded.proc.AtOnce,
+		AtOnce:    loaded.Proc.AtOnce,
 		Reason:    loaded.findRefusalReason(),
 	}
 	if loaded.Case.EndCause == procedure.SetAside { // its result names the day, which may be after the end
@@ -73,7 +73,7 @@ func (s *Service) describeCase(
 		return s.describeAwaitedChild(ctx, loaded, sit.Say(), cal)
 	}
 	if len(sit.Open) == 0 && sit.Suspended == nil && sit.Pause == nil && loaded.Case.State.Open() {
-		if said, named := describePlannedStart(loaded.proc, waits, now); named {
+		if said, named := describePlannedStart(loaded.Proc, waits, now); named {
 			return said, nil
 		}
 	}
@@ -81,7 +81,7 @@ func (s *Service) describeCase(
 	if sit.Suspended != nil || !loaded.Case.State.Open() {
 		return loaded.withLapseNote(sit.Say(), now), nil
 	}
-	said := withWaitNotes(sit.Say(), loaded.proc, waits)
+	said := withWaitNotes(sit.Say(), loaded.Proc, waits)
 	return loaded.withClerkNote(loaded.withLapseNote(said, now)), nil
 }
 
@@ -97,8 +97,8 @@ func (loaded Loaded) listOpenWaits(waits []record.Wait) (open []procedure.Waitin
 			continue
 		}
 
-		w = withAwaitedParty(loaded.proc, w)
-		_, begins := loaded.proc.Beginnings[w.What]
+		w = withAwaitedParty(loaded.Proc, w)
+		_, begins := loaded.Proc.Beginnings[w.What]
 		open = append(open, procedure.Waiting{
 			Wait:         w.Wait,
 			For:          w.For,
@@ -125,7 +125,7 @@ func withWaitNotes(said procedure.Sentence, p procedure.Procedure, waits []recor
 // waitsForCorrection reports whether t cannot be answered until the pending correction is confirmed or dropped.
 func (loaded Loaded) waitsForCorrection(t record.Task) bool {
 	pending := loaded.Case.Correction
-	stage, _ := loaded.proc.Stage(t.Stage)
+	stage, _ := loaded.Proc.Stage(t.Stage)
 	return pending.IsHolding(stage) || pending.HasAnswerTo(t.ID)
 }
 
@@ -163,9 +163,9 @@ func (loaded Loaded) findRefusalReason() string {
 
 	var last record.Task
 	for _, t := range loaded.Tasks {
-		stage, _ := loaded.proc.Stage(t.Stage)
+		stage, _ := loaded.Proc.Stage(t.Stage)
 		// Work that was done early is paid after the refusal.
-		settlesDebt := loaded.proc.WorkAcceptance != nil && stage.Binding
+		settlesDebt := loaded.Proc.WorkAcceptance != nil && stage.Binding
 		if t.State != record.TaskDone || t.ClosedAt == nil || !isDecidingTask(t) || settlesDebt {
 			continue
 		}
@@ -207,7 +207,7 @@ func isOpenWaitForChild(w record.Wait) bool {
 func (s *Service) describeAwaitedChild(
 	ctx context.Context, loaded Loaded, own procedure.Sentence, cal *calendar.Calendar,
 ) (procedure.Sentence, error) {
-	family, err := s.Reader.Family(ctx, loaded.who.Scope, loaded.Case.Number)
+	family, err := s.Reader.Family(ctx, loaded.Who.Scope, loaded.Case.Number)
 	if err != nil || family == nil {
 		return own, err
 	}

@@ -35,8 +35,8 @@ func TestARefusedCaseQuotesTheOpinionThatRefusedIt(t *testing.T) {
 	objectionIs := func(effect procedure.Effect, isDanger bool) func(*sample) {
 		return func(s *sample) { s.task.Options[1].Effect, s.task.Options[1].Danger = effect, isDanger }
 	}
-	handsOutWork := func(s *sample) { s.proc.WorkAcceptance = &procedure.StageAnswer{} }
-	headBinds := func(s *sample) { s.proc.Stages[1].Binding = true }
+	handsOutWork := func(s *sample) { s.Proc.WorkAcceptance = &procedure.StageAnswer{} }
+	headBinds := func(s *sample) { s.Proc.Stages[1].Binding = true }
 	longest := strings.Repeat("无", 200)
 	rule := ruleOf(t, (*sample).findRefusalReason, caseIs(procedure.Refused), objected("没有依据"))
 
@@ -168,7 +168,7 @@ func TestWhomTheSentenceOfACaseNames(t *testing.T) {
 		return func(w *workplace) { w.kase.Correction = &pending }
 	}
 	rule := serviceRuleOf(t, func(w *workplace) (string, error) {
-		loaded := Loaded{proc: w.grant, Case: w.kase, Tasks: w.tasks, deadlines: w.deadlines}
+		loaded := Loaded{Proc: w.grant, Case: w.kase, Tasks: w.tasks, deadlines: w.deadlines}
 		said, err := w.service.describeCase(t.Context(), loaded, waits, calendar.Official())
 		return said.Text, err
 	}, func(w *workplace) {
@@ -223,7 +223,7 @@ func TestAPauseASuspensionOrAnEndComesBeforeAWait(t *testing.T) {
 	suspension := &procedure.Suspension{By: "冯", Since: noonOf(14), Why: "待查"}
 	suspended := procedure.Situation{State: procedure.Running, Now: noonOf(15), Suspended: suspension}.Say().Text
 	rule := serviceRuleOf(t, func(w *workplace) (string, error) {
-		loaded := Loaded{proc: w.grant, Case: w.kase, Tasks: w.tasks, deadlines: w.deadlines}
+		loaded := Loaded{Proc: w.grant, Case: w.kase, Tasks: w.tasks, deadlines: w.deadlines}
 		waits := []record.Wait{{What: "execution", Outside: true}}
 		said, err := w.service.describeCase(t.Context(), loaded, waits, calendar.Official())
 		return said.Text, err

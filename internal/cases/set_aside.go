@@ -12,7 +12,7 @@ import (
 
 // setAsideActions returns a list with that one action, or nil if the case is no refusal.
 func (loaded Loaded) setAsideActions() []Action {
-	if !loaded.proc.Refuses {
+	if !loaded.Proc.Refuses {
 		return nil
 	}
 
@@ -20,7 +20,7 @@ func (loaded Loaded) setAsideActions() []Action {
 		"下一步：回执不再有效，社区、街道、布置单位和督查收到通知。撤销后无法恢复。")
 	o.Danger = true
 
-	who := loaded.who
+	who := loaded.Who
 	if why := loaded.describeInterest(newPerson(who.User.ID, who.User.Name, who.Posts)); why != "" {
 		o = o.withRefusal(procedure.Errorf(procedure.Forbidden, "case.recused",
 			"您%s，应当回避，不得撤销该拒绝。布置单位提出异议的，改由上级处理。", why))
@@ -32,7 +32,7 @@ func (loaded Loaded) setAsideActions() []Action {
 // and all that have had a task or a copy.
 func (s *Service) addSetAsideArguments(ctx context.Context, loaded Loaded, command *procedure.Command) error {
 	c, by := loaded.Case, command.Actor
-	command.Target = &procedure.Holder{Unit: by.Unit, UnitName: loaded.who.Units()[by.Unit].Name, Role: by.Role}
+	command.Target = &procedure.Holder{Unit: by.Unit, UnitName: loaded.Who.Units()[by.Unit].Name, Role: by.Role}
 
 	var concerned []procedure.Holder
 	for _, role := range []procedure.Role{procedure.CommunityDirector, procedure.StreetOffice} {
@@ -40,7 +40,7 @@ func (s *Service) addSetAsideArguments(ctx context.Context, loaded Loaded, comma
 			District:      c.District,
 			InitiatorUnit: c.Unit,
 			Seat:          procedure.Seat{Role: role, Where: procedure.AtInitiator},
-			Day:           calendar.DateOf(loaded.now).String(),
+			Day:           calendar.DateOf(loaded.Now).String(),
 		})
 		if err != nil {
 			return err

@@ -16,10 +16,10 @@ import (
 // contextOfSigner returns a context in which the answer to a task can be checked as its holder's. The user keeps his
 // own name and units in it, so that he is recused as himself.
 func (loaded Loaded) contextOfSigner(ctx context.Context, task record.Task) context.Context {
-	if loaded.holdsTask(task) {
+	if loaded.HoldsTask(task) {
 		return ctx
 	}
-	return access.NewContext(ctx, loaded.who.AsSignerIn(task.Holder))
+	return access.NewContext(ctx, loaded.Who.AsSignerIn(task.Holder))
 }
 
 func takesEntryForm(task record.Task, answer procedure.Answer) bool {
@@ -59,7 +59,7 @@ func (s *Service) loadWholeFormOfEntry(
 	if err != nil {
 		return nil, err
 	}
-	hidden, err := loaded.hiddenFields()
+	hidden, err := loaded.HiddenFields()
 	if err != nil {
 		return nil, err
 	}

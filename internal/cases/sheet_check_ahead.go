@@ -17,7 +17,7 @@ import (
 func (s *Service) checkResultAhead(
 	ctx context.Context, loaded Loaded, day calendar.Date, in EntryInput,
 ) (json.RawMessage, error) {
-	if day.Before(calendar.DateOf(loaded.now)) {
+	if day.Before(calendar.DateOf(loaded.Now)) {
 		loaded.happened = &procedure.Happened{Day: day}
 	}
 
@@ -58,13 +58,13 @@ func (loaded Loaded) awaitedMeetingTask() record.Task {
 		return task
 	}
 
-	stage, _ := loaded.proc.Stage(loaded.secretariat.Stage)
+	stage, _ := loaded.Proc.Stage(loaded.secretariat.Stage)
 	return record.Task{
 		Case:     loaded.Case.Number,
 		Kind:     loaded.Case.Kind,
 		Stage:    stage.Name,
 		Options:  stage.Options,
-		OpenedAt: loaded.now,
+		OpenedAt: loaded.Now,
 	}
 }
 
@@ -113,7 +113,7 @@ func (s *Service) addProposedValues(
 	}
 
 	fields := map[string]any{}
-	stage, _ := loaded.proc.Stage(task.Stage)
+	stage, _ := loaded.Proc.Stage(task.Stage)
 	for _, field := range stage.Asks {
 		if proposed, found := edited.check.Proposed[field]; found {
 			fields[field] = proposed

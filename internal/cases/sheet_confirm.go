@@ -70,7 +70,7 @@ func (s *Service) fingerprintOfEntry(ctx context.Context, p record.Preparation) 
 func (s *Service) answerWithEntry(
 	ctx context.Context, call idempotency.Call, p record.Preparation,
 ) (*ActionResult, error) {
-	loaded, task, err := s.loadTask(ctx, p.Task)
+	loaded, task, err := s.LoadTask(ctx, p.Task)
 	if err != nil {
 		return nil, err
 	}

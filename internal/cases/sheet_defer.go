@@ -34,7 +34,7 @@ func (s *Service) deferCase(
 		Action:   procedure.ActPause,
 		Actor:    by,
 		Ground:   procedure.GroundDeferred,
-		Happened: &procedure.Happened{Day: day, Backfilled: meetsPassedDeadline(task, day, loaded.now)},
+		Happened: &procedure.Happened{Day: day, Backfilled: meetsPassedDeadline(task, day, loaded.Now)},
 	}
 	if no := loaded.withSnapshot().snapshot.May(pause); no != nil {
 		return no

@@ -36,7 +36,7 @@ var errNotAtMeeting = procedure.Conflictf("meeting.not_waiting", "本件当前�
 // EnterResult stores the result of a meeting for its convenor to confirm, in place of an earlier entry. It checks the
 // result as if the convenor gave it, and closes the review if that is still open.
 func (s *Service) EnterResult(ctx context.Context, call idempotency.Call, number string, in EntryInput) error {
-	loaded, err := s.loadWithoutDeadlines(ctx, number)
+	loaded, err := s.LoadWithoutDeadlines(ctx, number)
 	if err != nil {
 		return err
 	}
@@ -117,7 +117,7 @@ func (loaded Loaded) checkEntering(by procedure.Actor) *procedure.Error {
 // checkClosingForResult returns why by cannot bring the case to the meeting by closing its review, or nil.
 func (loaded Loaded) checkClosingForResult(by procedure.Actor) *procedure.Error {
 	loaded = loaded.withSnapshot()
-	review, _ := loaded.proc.ClosableReview()
+	review, _ := loaded.Proc.ClosableReview()
 	if !slices.Contains(loaded.snapshot.Open, review.Name) {
 		return errNotAtMeeting
 	}
@@ -143,7 +143,7 @@ func (loaded Loaded) parseMeetingDay(text string) (calendar.Date, error) {
 	switch {
 	case err != nil:
 		return day, procedure.Invalidf("meeting.day", "请填写会议日期，格式如 2026-10-26。")
-	case day.After(calendar.DateOf(loaded.now)):
+	case day.After(calendar.DateOf(loaded.Now)):
 		return day, procedure.Invalidf("meeting.day", "会议日期不能晚于今天。")
 	case day.Before(earliest):
 		return day, procedure.Invalidf("meeting.before_hearing",
@@ -156,7 +156,7 @@ func (loaded Loaded) parseMeetingDay(text string) (calendar.Date, error) {
 // checkMinutes refuses a file that may not be copied as minutes. Allowed are the user's uploads, the files of other
 // entries, and those of decided cases that the user may read.
 func (s *Service) checkMinutes(ctx context.Context, ids []string) error {
-	files, err := s.loadAttachments(ctx, ids)
+	files, err := s.LoadAttachments(ctx, ids)
 	if err != nil {
 		return err
 	}
@@ -194,7 +194,7 @@ func (s *Service) closeReviewForResult(
 		return loaded, err
 	}
 
-	if loaded, err = s.loadWithoutDeadlines(ctx, loaded.Case.Number); err != nil {
+	if loaded, err = s.LoadWithoutDeadlines(ctx, loaded.Case.Number); err != nil {
 		return loaded, err
 	}
 	if _, isAtMeeting := loaded.findMeetingTask(); !isAtMeeting {
@@ -235,7 +235,7 @@ func (loaded Loaded) newEntry(
 
 // checkWithdrawingEntry refuses a user who is recused from the meeting whose result p is.
 func (s *Service) checkWithdrawingEntry(ctx context.Context, p record.Preparation) error {
-	loaded, err := s.loadWithoutDeadlines(ctx, p.Case)
+	loaded, err := s.LoadWithoutDeadlines(ctx, p.Case)
 	if err != nil {
 		return err
 	}

@@ -76,7 +76,7 @@ func (s *Service) ReadForSheet(ctx context.Context, number string) (*SheetCase, 
 	}
 	c := &SheetCase{Detail: d, Changes: loaded.listDecidedChanges(d.Filing)}
 	if task, found := loaded.findMeetingTask(); found {
-		c.Task = &TaskView{Task: task, My: loaded.holdsTask(task)}
+		c.Task = &TaskView{Task: task, My: loaded.HoldsTask(task)}
 	}
 
 	if period, found := loaded.emergencyPeriod(); found && period.State == "running" {
@@ -90,7 +90,7 @@ func (s *Service) ReadForSheet(ctx context.Context, number string) (*SheetCase, 
 		}
 	}
 
-	review, _ := loaded.proc.ClosableReview()
+	review, _ := loaded.Proc.ClosableReview()
 	c.IsReady = c.Task != nil || slices.Contains(loaded.withSnapshot().snapshot.Open, review.Name)
 	if c.IsReady {
 		c.EarliestDay = loaded.earliestMeetingDay()
@@ -111,12 +111,12 @@ func (loaded Loaded) usesSheet() bool {
 
 	_, isSecretary := loaded.secretaryActor()
 	task, isAtMeeting := loaded.findMeetingTask()
-	stage, _ := loaded.proc.Stage(loaded.secretariat.Stage)
-	convenes := slices.ContainsFunc(loaded.who.AllPosts(), func(post record.Post) bool {
-		_, holds := loaded.who.ActorFor(procedure.Holder{Unit: post.Unit, Role: stage.Seat.Role}, loaded.Case.Kind)
+	stage, _ := loaded.Proc.Stage(loaded.secretariat.Stage)
+	convenes := slices.ContainsFunc(loaded.Who.AllPosts(), func(post record.Post) bool {
+		_, holds := loaded.Who.ActorFor(procedure.Holder{Unit: post.Unit, Role: stage.Seat.Role}, loaded.Case.Kind)
 		return holds
 	})
-	return isSecretary || convenes || (isAtMeeting && loaded.holdsTask(task))
+	return isSecretary || convenes || (isAtMeeting && loaded.HoldsTask(task))
 }
 
 // loadMeetingBrief returns the brief that the meeting's task has, or will have.
@@ -126,7 +126,7 @@ func (s *Service) loadMeetingBrief(ctx context.Context, loaded Loaded, d *CaseDe
 		return procedure.Brief{}, err
 	}
 
-	stage, _ := loaded.proc.Stage(loaded.secretariat.Stage)
+	stage, _ := loaded.Proc.Stage(loaded.secretariat.Stage)
 	brief, err := s.loadBrief(ctx, loaded, d.Filing, stage.Name, procedure.Set{}, events)
 	warnings := listWarnings(d, record.Task{Options: stage.Options}, stage, s.Intakes[loaded.Case.Kind].WarnsOnly)
 	brief.Findings = slices.Concat(brief.Findings, warnings)
@@ -141,7 +141,7 @@ func (s *Service) loadEntry(ctx context.Context, loaded Loaded, filing FilingVie
 	}
 	p, found := slicex.Find(all, func(p record.Preparation) bool {
 		isUnconfirmed := p.Sheet != nil && p.State != record.PreparationSubmitted
-		isReadable := isOfSecretariat(loaded.who, p) || canSubmitPreparation(loaded.who, p)
+		isReadable := isOfSecretariat(loaded.Who, p) || canSubmitPreparation(loaded.Who, p)
 		return p.Case == loaded.Case.Number && isUnconfirmed && isReadable
 	})
 	if !found {
@@ -159,7 +159,7 @@ func (s *Service) loadEntry(ctx context.Context, loaded Loaded, filing FilingVie
 		Signer:  p.Signer,
 		Reason:  p.Reason,
 	}
-	if entry.Minutes, err = s.loadAttachments(ctx, p.Content.Files); err != nil {
+	if entry.Minutes, err = s.LoadAttachments(ctx, p.Content.Files); err != nil {
 		return nil, err
 	}
 	if entry.Fingerprint, err = s.fingerprintOfEntry(ctx, p); err != nil {
@@ -202,7 +202,7 @@ func (loaded Loaded) listDecidedChanges(filing FilingView) []procedure.ChangedVa
 func (loaded Loaded) describeDecidedChanges(
 	filing FilingView, applied, decided json.RawMessage,
 ) (changes []procedure.ChangedValue) {
-	stage, _ := loaded.proc.Stage(loaded.secretariat.Stage)
+	stage, _ := loaded.Proc.Stage(loaded.secretariat.Stage)
 	layout := readFormLayout(filing)
 	before, after := decodeFields(applied), decodeFields(decided)
 
@@ -210,7 +210,7 @@ func (loaded Loaded) describeDecidedChanges(
 	maps.Copy(inEither, before)
 	maps.Copy(inEither, after)
 	for _, field := range slices.Sorted(maps.Keys(inEither)) {
-		if !slices.Contains(stage.Asks, field) && !loaded.proc.SaysTheSame(field, before[field], after[field]) {
+		if !slices.Contains(stage.Asks, field) && !loaded.Proc.SaysTheSame(field, before[field], after[field]) {
 			changes = append(changes, loaded.describeReplacement(layout, field, before[field], after[field])...)
 		}
 	}

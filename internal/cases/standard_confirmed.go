@@ -51,9 +51,9 @@ func (s *Service) findIntakeAt(ctx context.Context, loaded Loaded, stage string)
 		return procedure.Intake{}, err
 	}
 	if standard != nil && standard.IsComputedAt(stage) {
-		return s.withInvoiceCheck(standard.Rebased().Intake(s.FormReads), loaded.proc), nil
+		return s.withInvoiceCheck(standard.Rebased().Intake(s.FormReads), loaded.Proc), nil
 	}
-	return s.IntakeOf(ctx, loaded.proc)
+	return s.IntakeOf(ctx, loaded.Proc)
 }
 
 // checkDueStandard refuses an answer that turns a case down on a standard which has been replaced.

@@ -17,7 +17,7 @@ func (loaded Loaded) hidesSupplier(e procedure.Event) bool {
 
 // mayKnowSuppliers reports whether the user is an auditor or supervisor, or works in the unit that filed the purchase.
 func (loaded Loaded) mayKnowSuppliers() bool {
-	return loaded.who.Has(examinerRoles...) || loaded.who.Tenure().WorksIn(loaded.Case.Unit)
+	return loaded.Who.Has(examinerRoles...) || loaded.Who.Tenure().WorksIn(loaded.Case.Unit)
 }
 
 // hasHiddenSupplier reports whether any event of the case names a supplier whom the session may not know. The hashes of

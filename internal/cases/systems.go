@@ -90,7 +90,7 @@ func (s *Service) loadAdditions(ctx context.Context, loaded Loaded) ([]procedure
 		return nil, nil
 	}
 
-	hidden, err := loaded.hiddenFields()
+	hidden, err := loaded.HiddenFields()
 	if err != nil {
 		return nil, err
 	}
@@ -121,7 +121,7 @@ func (s *Service) loadAdditions(ctx context.Context, loaded Loaded) ([]procedure
 // checkSystemAction lets a service account only answer its own tasks, and withdraw, urge and add to its own cases,
 // within its scopes. People always pass.
 func (loaded Loaded) checkSystemAction(c procedure.Command) *procedure.Error {
-	a := loaded.who.Service
+	a := loaded.Who.Service
 	if a == nil {
 		return nil
 	}

@@ -16,12 +16,12 @@ func TestASystemActsOnlyOnItsOwnTasksAndCases(t *testing.T) {
 	}
 
 	answers, starts := asSystem(record.ScopeAnswer), asSystem(record.ScopeStart)
-	asked := func(s *sample) { s.task.Holder.User = s.who.User.ID }
-	filed := func(s *sample) { s.Case.Initiator = s.who.User.ID }
+	asked := func(s *sample) { s.task.Holder.User = s.Who.User.ID }
+	filed := func(s *sample) { s.Case.Initiator = s.Who.User.ID }
 	rule := may(procedure.ActAnswer)
 	rule.gives(true, "its task", answers, asked)
 	rule.gives(false, "without the scope", starts, asked)
-	rule.gives(false, "it has another task", answers, func(s *sample) { s.other.Holder.User = s.who.User.ID })
+	rule.gives(false, "it has another task", answers, func(s *sample) { s.other.Holder.User = s.Who.User.ID })
 	rule.gives(false, "a person's task in its case", starts, filed)
 	rule = may(procedure.ActUrge)
 	rule.gives(true, "its case", starts, filed)
@@ -34,22 +34,22 @@ func TestASystemActsOnlyOnItsOwnTasksAndCases(t *testing.T) {
 func TestASystemFilesAtTheLevelAtWhichPeopleDo(t *testing.T) {
 	t.Parallel()
 	at := func(level procedure.Level) sampleRule[bool] {
-		return ruleOf(t, func(s *sample) bool { return CheckSystemUnit(s.proc, record.Unit{Level: level}) == nil })
+		return ruleOf(t, func(s *sample) bool { return CheckSystemUnit(s.Proc, record.Unit{Level: level}) == nil })
 	}
-	public := func(s *sample) { s.proc.Public = true }
+	public := func(s *sample) { s.Proc.Public = true }
 	ownStage := func(s *sample) { s.stage.Seat.Where = procedure.AtInitiator }
 	at(procedure.Department).gives(true, "the filers' level", ownStage)
-	at(procedure.Department).gives(false, "a child", func(s *sample) { s.proc.Child = true })
+	at(procedure.Department).gives(false, "a child", func(s *sample) { s.Proc.Child = true })
 	at(procedure.District).gives(true, "the district counts as a department")
 	at(procedure.District).gives(false, "but has no posts for a stage", ownStage)
 	at(procedure.Community).gives(false, "a community")
 	rule := at(procedure.Street)
 	rule.gives(false, "a street")
 	rule.gives(true, "a post of the street files too", func(s *sample) {
-		s.proc.Also = []procedure.Role{procedure.StreetOffice}
+		s.Proc.Also = []procedure.Role{procedure.StreetOffice}
 	})
 	rule.gives(false, "all staff are no post", func(s *sample) {
-		s.proc.Also = []procedure.Role{procedure.StreetStaff}
+		s.Proc.Also = []procedure.Role{procedure.StreetStaff}
 	})
 	rule.gives(true, "anybody may file", public)
 	rule.gives(false, "a stage needs the unit's posts", public, ownStage)

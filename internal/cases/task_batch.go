@@ -47,22 +47,22 @@ func (s *Service) OfferBatches(ctx context.Context, rows []TaskRow) error {
 // offerBatch adds the offer, the sum and the payee to a row, and marks its batch answers unless the task must be
 // answered singly. It reads the case before its form, so the row shows nothing that is older than BatchOffer.Seen.
 func (s *Service) offerBatch(ctx context.Context, row *TaskRow) error {
-	loaded, task, err := s.loadTask(ctx, row.Task.ID)
+	loaded, task, err := s.LoadTask(ctx, row.Task.ID)
 	if err != nil {
 		return err
 	}
 
-	answers := listBatchAnswers(loaded.proc, task)
+	answers := listBatchAnswers(loaded.Proc, task)
 	if len(answers) == 0 {
 		return nil
 	}
 
-	stage, _ := loaded.proc.Stage(task.Stage)
+	stage, _ := loaded.Proc.Stage(task.Stage)
 	offer := BatchOffer{Seen: loaded.Case.Seq, Pays: stage.CanPay()}
 	if offer.Singly, err = s.explainSingly(ctx, loaded, task); err != nil {
 		return err
 	}
-	if offer.Displays, err = s.leadsToNotice(ctx, loaded.proc, task.Stage); err != nil {
+	if offer.Displays, err = s.leadsToNotice(ctx, loaded.Proc, task.Stage); err != nil {
 		return err
 	}
 	if row.Payment, err = s.findBatchSum(ctx, loaded, task); err != nil {
@@ -123,7 +123,7 @@ func passesCheck(stage procedure.Stage, answer procedure.Option) bool {
 // findBatchSum returns the sum and the payee that a task pays or approves. An approval is about the next payment or,
 // if that has no sum yet or none follows, about the last amount in the form.
 func (s *Service) findBatchSum(ctx context.Context, loaded Loaded, t record.Task) (*awaited.Payment, error) {
-	p := loaded.proc
+	p := loaded.Proc
 	at := slices.IndexFunc(p.Stages, func(stage procedure.Stage) bool { return stage.Name == t.Stage })
 	paying, hasPayment := slicex.Find(p.Stages[at:], procedure.Stage.CanPay)
 	if hasPayment {
@@ -185,7 +185,7 @@ func (s *Service) hasMoneyWarning(ctx context.Context, loaded Loaded, t record.T
 		return true, nil
 	}
 
-	hidden, err := loaded.hiddenFields()
+	hidden, err := loaded.HiddenFields()
 	if err != nil {
 		return false, err
 	}
@@ -199,12 +199,12 @@ func (s *Service) hasMoneyWarning(ctx context.Context, loaded Loaded, t record.T
 		return false, err
 	}
 	ofFiling, err := s.loadWarnings(ctx, loaded, filing)
-	stage, _ := loaded.proc.Stage(t.Stage)
+	stage, _ := loaded.Proc.Stage(t.Stage)
 	if err == nil && !stage.CanPay() { // ofPayment has covered the invoices
 		ofFiling, err = s.renewInvoiceWarnings(ctx, loaded, ofFiling)
 	}
 	isShown := func(f procedure.Finding) bool { return !slices.Contains(hidden, f.RootField()) }
-	return len(listMoneyWarnings(loaded.proc, t, doubts, slicex.Filter(ofFiling, isShown))) > 0, err
+	return len(listMoneyWarnings(loaded.Proc, t, doubts, slicex.Filter(ofFiling, isShown))) > 0, err
 }
 
 // listMoneyWarnings returns the standing doubts and the application's warnings about money, for which a task of a
@@ -239,7 +239,7 @@ func (r *taskRequest) checkBatch(ctx context.Context) error {
 		return nil
 	}
 	if r.sent.Action != procedure.ActAnswer ||
-		!slices.Contains(listBatchAnswers(r.loaded.proc, r.task), r.sent.Answer) {
+		!slices.Contains(listBatchAnswers(r.loaded.Proc, r.task), r.sent.Answer) {
 		return procedure.Invalidf("seen.unexpected", "该操作不能批量办理。")
 	}
 

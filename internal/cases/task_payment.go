@@ -16,7 +16,7 @@ import (
 // findTaskPayment returns the sum and the payee for the row of the user's own open task, as far as he may read them. It
 // returns nil for a task that pays nothing.
 func (s *Service) findTaskPayment(ctx context.Context, p procedure.Procedure, t record.Task) (*awaited.Payment, error) {
-	if ofModule := s.extension(p).Payment; ofModule != nil {
+	if ofModule := s.ExtensionOf(p).Payment; ofModule != nil {
 		if payment, isBooked, err := ofModule(ctx, t); isBooked || err != nil {
 			return payment, err
 		}
@@ -27,7 +27,7 @@ func (s *Service) findTaskPayment(ctx context.Context, p procedure.Procedure, t 
 		return nil, nil
 	}
 	if stage.Pays != nil && stage.Pays.IsByPeriod { // the form may have the amount of a later period
-		loaded, err := s.loadCurrent(ctx, t.Case)
+		loaded, err := s.LoadCurrent(ctx, t.Case)
 		if err != nil {
 			return nil, err
 		}
@@ -62,7 +62,7 @@ func (s *Service) findDuePayout(
 		return nil, nil
 	}
 	form.reading.noteFields(sum.Fields...)
-	titles := slicex.Map(sum.Fields, func(field string) string { return money.TitleOf(loaded.proc, field) })
+	titles := slicex.Map(sum.Fields, func(field string) string { return money.TitleOf(loaded.Proc, field) })
 	return &awaited.Payment{
 		Fen:   sum.Fen,
 		Label: strings.Join(titles, "、"),

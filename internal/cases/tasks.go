@@ -120,7 +120,7 @@ func (s *Service) buildTaskRow(
 
 	// A row has the answers only. The other actions need the whole case and are on its page.
 	loaded := s.loadedFromTask(access.From(ctx), t)
-	if t.Unfinished() && loaded.holdsTask(t) {
+	if t.Unfinished() && loaded.HoldsTask(t) {
 		loaded.Case.Initiator = by.User
 		loaded.Case.Unit = by.Unit
 		loaded.Case.InitiatorRole = by.Role
@@ -129,13 +129,13 @@ func (s *Service) buildTaskRow(
 			return row, err
 		}
 		t = loaded.Tasks[0] // with today's answers
-		if loaded.parties, err = s.loadParties(ctx, loaded.proc, t.Case, s.lazyForm(ctx, t.Case)); err != nil {
+		if loaded.parties, err = s.loadParties(ctx, loaded.Proc, t.Case, s.lazyForm(ctx, t.Case)); err != nil {
 			return row, err
 		}
 		if loaded, err = s.loadClerks(ctx, loaded); err != nil {
 			return row, err
 		}
-		if loaded.blockers, err = s.loadBlockers(ctx, loaded.proc, loaded.Tasks); err != nil {
+		if loaded.blockers, err = s.loadBlockers(ctx, loaded.Proc, loaded.Tasks); err != nil {
 			return row, err
 		}
 	}
@@ -161,7 +161,7 @@ func (s *Service) buildTaskRow(
 		row.PayBy = &PaymentDay{Day: owed.Day, Left: FormatTimeLeft(s.TaskLeft(owed, cal), t.Card)}
 	}
 	if t.Unfinished() && row.Task.My {
-		if row.Payment, err = s.findTaskPayment(ctx, loaded.proc, t); err != nil {
+		if row.Payment, err = s.findTaskPayment(ctx, loaded.Proc, t); err != nil {
 			return row, err
 		}
 	}
@@ -175,7 +175,7 @@ func (s *Service) taskView(loaded Loaded, t record.Task, cal *calendar.Calendar)
 	t = clearProvisional(cal, t)
 	v := TaskView{Task: t}
 	v.Does = t.Asks()
-	by, holds := loaded.who.ActorFor(t.Holder, loaded.Case.Kind)
+	by, holds := loaded.Who.ActorFor(t.Holder, loaded.Case.Kind)
 	v.My = holds || loaded.answersBesideHolder(t)
 	if by.For != "" {
 		if v.For = by.ForName; !strings.HasSuffix(v.For, "）") { // a namesake is qualified already
@@ -208,7 +208,7 @@ func (loaded Loaded) requestToHolder(t record.Task) *Asked {
 
 	// In a definition, an answer's Then does not name a conditional stage, so the link has to be inferred.
 	leads := slices.Contains(o.Then, t.Stage) ||
-		(loaded.proc.Definition != "" && len(o.Then) == 0 && t.Round > 1 && last.Stage != t.Stage)
+		(loaded.Proc.Definition != "" && len(o.Then) == 0 && t.Round > 1 && last.Stage != t.Stage)
 	if o.Effect != procedure.Back && !(o.Opinion && leads) {
 		return nil
 	}
@@ -233,7 +233,7 @@ func (loaded Loaded) findAnswerBefore(t record.Task) (last *record.Task) {
 
 // Task returns a task with the actions that the session has on it.
 func (s *Service) Task(ctx context.Context, id string) (*TaskDetail, error) {
-	loaded, t, err := s.loadTask(ctx, id)
+	loaded, t, err := s.LoadTask(ctx, id)
 	if err != nil {
 		return nil, err
 	}
@@ -264,7 +264,7 @@ func (s *Service) Task(ctx context.Context, id string) (*TaskDetail, error) {
 
 	var actions []Action
 	if !loaded.isUnrecorded { // see detailBuilder.explainUnrecorded
-		actions = removeOperatorActions(loaded.TaskActions(t), loaded.who)
+		actions = removeOperatorActions(loaded.TaskActions(t), loaded.Who)
 	}
 
 	disabled, err := s.hasOnlyDisabledHolders(ctx, t)

@@ -30,7 +30,7 @@ func TestAsked_TheOpinionThatSentAStageBack(t *testing.T) {
 		"a stage that is not repeated": {procedure.Single, nil, 1, false},
 		"to another stage":             {procedure.Single, []string{"lodge"}, 2, false},
 	} {
-		loaded := Loaded{proc: procedure.Procedure{Origin: procedure.Origin{Definition: "text"}}}
+		loaded := Loaded{Proc: procedure.Procedure{Origin: procedure.Origin{Definition: "text"}}}
 		loaded.Tasks = []record.Task{{
 			Stage:    "respond",
 			State:    record.TaskDone,
@@ -168,7 +168,7 @@ func TestADeputyIsToldWhomHeRepresents(t *testing.T) {
 	represents := func(name string) func(*sample) {
 		return func(s *sample) {
 			asDeputy(s)
-			s.who.Represents[0].FromName = name
+			s.Who.Represents[0].FromName = name
 		}
 	}
 	rule := ruleOf(t, func(s *sample) string {

@@ -32,7 +32,7 @@ func (loaded Loaded) requirePost(c procedure.Command) *procedure.Error {
 
 	if c.Action == procedure.ActAmend && c.Actor.Role == procedure.PurchaseAgent {
 		if !slices.ContainsFunc(loaded.Tasks, func(t record.Task) bool {
-			return t.Unfinished() && loaded.holdsTask(t)
+			return t.Unfinished() && loaded.HoldsTask(t)
 		}) {
 			return procedure.Errorf(procedure.Forbidden, "amend.not_decider",
 				"您已不在%s的原岗位，无法继续代理本次采购。", loaded.Case.UnitName)
@@ -45,7 +45,7 @@ func (loaded Loaded) requirePost(c procedure.Command) *procedure.Error {
 		return nil
 	}
 	t := loaded.Tasks[i]
-	if loaded.holdsTask(t) || (c.Action == procedure.ActTransfer && c.Actor.Role == procedure.Operator) {
+	if loaded.HoldsTask(t) || (c.Action == procedure.ActTransfer && c.Actor.Role == procedure.Operator) {
 		return nil
 	}
 
@@ -54,7 +54,7 @@ func (loaded Loaded) requirePost(c procedure.Command) *procedure.Error {
 	}
 
 	if c.Action == procedure.ActRead && t.Owner != nil {
-		if _, lent := loaded.who.ActorFor(*t.Owner, loaded.Case.Kind); lent {
+		if _, lent := loaded.Who.ActorFor(*t.Owner, loaded.Case.Kind); lent {
 			return nil
 		}
 	}
@@ -126,7 +126,7 @@ func (s *Service) MayReadDraft(ctx context.Context, d record.Draft) (bool, error
 		}), nil
 	}
 
-	loaded, t, err := s.loadTask(ctx, task)
+	loaded, t, err := s.LoadTask(ctx, task)
 	if procedure.AsError(err) != nil {
 		return false, nil
 	}

@@ -11,7 +11,7 @@ func TestARightEndsWithItsPost(t *testing.T) {
 	t.Parallel()
 	may := func(action procedure.Action) sampleRule[bool] {
 		return ruleOf(t, func(s *sample) bool {
-			return s.requirePost(procedure.Command{Action: action, Task: "review", Actor: s.who.Actor()}) == nil
+			return s.requirePost(procedure.Command{Action: action, Task: "review", Actor: s.Who.Actor()}) == nil
 		})
 	}
 	rule := may(procedure.ActAnswer)
@@ -42,7 +42,7 @@ func TestARightEndsWithItsPost(t *testing.T) {
 func TestOnlyItsUploaderReadsAFileOutsideACase(t *testing.T) {
 	t.Parallel()
 	rule := ruleOf(t, func(s *sample) bool {
-		return MayReadUpload(s.who, record.Attachment{By: "sun", Unit: "bureau"})
+		return MayReadUpload(s.Who, record.Attachment{By: "sun", Unit: "bureau"})
 	})
 	rule.gives(true, "the uploader", asFiler)
 	rule.gives(true, "he has always been a reader", asUser("sun", "bureau", procedure.UnitReader))

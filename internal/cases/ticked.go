@@ -49,9 +49,9 @@ func (s *Service) visitTicked(
 	left := []LeftOut{}
 	for _, number := range record.AppendOnce(nil, numbers...) {
 		var reasons []string
-		loaded, err := s.loadForReading(ctx, number)
+		loaded, err := s.LoadForReading(ctx, number)
 		isLoaded := err == nil
-		if isLoaded && loaded.proc.Definition != "" {
+		if isLoaded && loaded.Proc.Definition != "" {
 			reasons, err = visit(loaded)
 		}
 
@@ -63,7 +63,7 @@ func (s *Service) visitTicked(
 			left = append(left, LeftOut{Case: number, Reason: "未找到该办件，或无权查看"})
 		case err != nil:
 			return nil, err
-		case loaded.proc.Definition == "":
+		case loaded.Proc.Definition == "":
 			reasons = []string{"不属于本区设计的事项"}
 		}
 
@@ -80,5 +80,5 @@ func (loaded Loaded) describeEarlyEnd() string {
 	if c.State.Open() || c.State == procedure.Completed {
 		return ""
 	}
-	return "办件已结束（" + loaded.proc.StateName(c.State) + "）"
+	return "办件已结束（" + loaded.Proc.StateName(c.State) + "）"
 }

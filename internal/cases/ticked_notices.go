@@ -32,9 +32,9 @@ func (s *Service) FillNoticeList(
 		}
 
 		if s.TakesObjections(loaded.Case, n.Notice) {
-			n.Link = origin + ObjectionPage(loaded.proc, n.Notice)
+			n.Link = origin + ObjectionPage(loaded.Proc, n.Notice)
 		}
-		n.Wording, err = s.loadWording(ctx, loaded.proc, n.What)
+		n.Wording, err = s.loadWording(ctx, loaded.Proc, n.What)
 		listed = append(listed, n)
 		NotePaper(ctx, loaded.Case)
 		return nil, err

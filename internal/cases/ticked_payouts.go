@@ -53,7 +53,7 @@ func (s *Service) readPayoutsOfCase(ctx context.Context, loaded Loaded) (_ []pay
 	if reader.events, err = s.loadMoneyEvents(ctx, loaded.Case); err != nil {
 		return nil, err
 	}
-	if reader.hidden, err = loaded.hiddenFields(); err != nil {
+	if reader.hidden, err = loaded.HiddenFields(); err != nil {
 		return nil, err
 	}
 	all, err := s.readPayouts(ctx, reader)
@@ -80,7 +80,7 @@ func (s *Service) readPayoutsOfCase(ctx context.Context, loaded Loaded) (_ []pay
 
 func (loaded Loaded) explainNoPayment() string {
 	switch {
-	case !HasPayments(loaded.proc):
+	case !HasPayments(loaded.Proc):
 		return "该事项没有付款环节"
 	case loaded.Case.State.Open():
 		return "尚未到付款环节"
@@ -102,10 +102,10 @@ func (s *Service) explainUnpayable(ctx context.Context, loaded Loaded, p payout)
 
 	t := p.task
 	var payer procedure.Actor // nobody, if the user only reads the task
-	if loaded.holdsTask(t) {
-		payer = loaded.actorForTask(t)
+	if loaded.HoldsTask(t) {
+		payer = loaded.ActorForTask(t)
 	}
-	stage, _ := loaded.proc.Stage(t.Stage)
+	stage, _ := loaded.Proc.Stage(t.Stage)
 	payment, err := s.loadPayment(ctx, loaded, stage, t, payer, nil)
 	if err != nil {
 		return "", err
@@ -131,10 +131,10 @@ func (s *Service) explainUnpayable(ctx context.Context, loaded Loaded, p payout)
 
 // explainAccountEntry says in Chinese where the account of a paying task is entered.
 func (loaded Loaded) explainAccountEntry(t record.Task) string {
-	paying, _ := loaded.proc.Stage(t.Stage)
+	paying, _ := loaded.Proc.Stage(t.Stage)
 	accounts := loaded.recipientFields(paying).Accounts
 	sources := slices.Clone(accounts)
-	for _, stage := range loaded.proc.Stages {
+	for _, stage := range loaded.Proc.Stages {
 		sources = append(sources, slicex.Map(accounts, func(field string) string { return stage.Adopts[field] })...)
 	}
 	entersAccount := func(stage procedure.Stage) bool {
@@ -143,7 +143,7 @@ func (loaded Loaded) explainAccountEntry(t record.Task) string {
 		})
 	}
 
-	change, hasChange := slicex.Find(loaded.proc.Amendments(), entersAccount)
+	change, hasChange := slicex.Find(loaded.Proc.Amendments(), entersAccount)
 	switch {
 	case entersAccount(paying) && t.Unfinished():
 		return "在办理「" + paying.Title + "」时填写"

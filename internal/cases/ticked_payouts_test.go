@@ -158,7 +158,7 @@ func TestACosignedPaymentNeedsItsSigners(t *testing.T) {
 		{procedure.Any, dropped, 1},
 	} {
 		stage := procedure.Stage{Name: "pay", Sign: c.sign, Options: []procedure.Option{{Answer: procedure.Paid}}}
-		loaded := Loaded{proc: procedure.Procedure{Definition: "d", Stages: []procedure.Stage{stage}}}
+		loaded := Loaded{Proc: procedure.Procedure{Definition: "d", Stages: []procedure.Stage{stage}}}
 		loaded.Tasks = []record.Task{paid, c.other}
 		assert.Len(t, loaded.payingTasks(), c.want, i)
 	}

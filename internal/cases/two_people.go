@@ -45,7 +45,7 @@ func (loaded Loaded) twoPersonStepOf(t record.Task, c procedure.Command) twoPers
 		}
 	}
 
-	stage, _ := loaded.proc.Stage(t.Stage)
+	stage, _ := loaded.Proc.Stage(t.Stage)
 	for _, confirmed := range stage.Confirms {
 		add(loaded.lastAnswered(confirmed))
 	}
@@ -73,7 +73,7 @@ func (loaded Loaded) twoPersonStepOf(t record.Task, c procedure.Command) twoPers
 		p.step.Strictness = loaded.strictnessTowardsApplicant(t, stage)
 	}
 
-	if loaded.proc.Clerks.IsCheckedAt(stage) {
+	if loaded.Proc.Clerks.IsCheckedAt(stage) {
 		p.earlier = append(p.earlier, slicex.FlatMap(loaded.clerks, clerkActs)...)
 	}
 
@@ -96,7 +96,7 @@ func (loaded Loaded) strictnessTowardsApplicant(t record.Task, stage procedure.S
 	switch {
 	case stage.Seat.Role != procedure.Witness:
 		return access.RefuseNever
-	case t.Sign.IsCosigned(), loaded.proc.Definition != "" && !stage.EditsForm:
+	case t.Sign.IsCosigned(), loaded.Proc.Definition != "" && !stage.EditsForm:
 		// Here the witness only signs, and enters no count.
 		return access.RefuseResets
 	}
@@ -147,7 +147,7 @@ func (loaded Loaded) admitsNewAccounts(title string) bool {
 // ballotEntryNotes returns a warning if one person may control two of the accounts that will enter a running poll's or
 // election's ballots. It returns nil where separation of duties is not enforced.
 func (s *Service) ballotEntryNotes(ctx context.Context, loaded Loaded) ([]AccountNote, error) {
-	if len(loaded.proc.Witnesses) == 0 || !loaded.Case.State.Open() {
+	if len(loaded.Proc.Witnesses) == 0 || !loaded.Case.State.Open() {
 		return nil, nil
 	}
 
@@ -156,7 +156,7 @@ func (s *Service) ballotEntryNotes(ctx context.Context, loaded Loaded) ([]Accoun
 		return nil, err
 	}
 
-	enterers, units := access.Enterers(loaded.proc), []string{loaded.Case.Unit}
+	enterers, units := access.Enterers(loaded.Proc), []string{loaded.Case.Unit}
 	for _, t := range loaded.Tasks {
 		if slices.Contains(enterers, t.Holder.Role) && !slices.Contains(units, t.Holder.Unit) {
 			units = append(units, t.Holder.Unit)

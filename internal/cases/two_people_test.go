@@ -184,7 +184,7 @@ func TestAVoteWarnsOfAccountsThatCannotCountTogether(t *testing.T) {
 			w.handle(true, "li", "wang")
 			c.change(w)
 			ctx := w.as(t, "li")
-			loaded, err := w.service.loadCurrent(ctx, grantNumber)
+			loaded, err := w.service.LoadCurrent(ctx, grantNumber)
 			require.NoError(t, err)
 
 			notes, err := w.service.accountNotes(ctx, loaded)

@@ -19,7 +19,7 @@ type TypedForm struct {
 // TypedForm returns the case's form with the user's unsent input applied, without validating or storing it. It refuses
 // unless the user holds the stage's first open task and that task takes a form.
 func (s *Service) TypedForm(ctx context.Context, number, stage string, typed json.RawMessage) (TypedForm, error) {
-	loaded, err := s.loadWithoutDeadlines(ctx, number)
+	loaded, err := s.LoadWithoutDeadlines(ctx, number)
 	if err != nil {
 		return TypedForm{}, err
 	}
@@ -28,7 +28,7 @@ func (s *Service) TypedForm(ctx context.Context, number, stage string, typed jso
 		return t.Stage == stage && t.Unfinished() && t.Added == ""
 	})
 	if at < 0 {
-		named, _ := loaded.proc.Stage(stage)
+		named, _ := loaded.Proc.Stage(stage)
 		return TypedForm{}, procedure.Conflictf("task.not_open", "本办件当前不在「%s」环节，请刷新页面。",
 			named.Title)
 	}
@@ -46,5 +46,5 @@ func (s *Service) TypedForm(ctx context.Context, number, stage string, typed jso
 		return TypedForm{}, err
 	}
 	w, err := loaded.applyAnswerForm(t, stored, typed)
-	return TypedForm{Task: t, Form: w.Form, By: loaded.actorForTask(t)}, err
+	return TypedForm{Task: t, Form: w.Form, By: loaded.ActorForTask(t)}, err
 }

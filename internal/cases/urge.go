@@ -20,7 +20,7 @@ func (s *Service) urgeCase(
 
 	task, no := loaded.withSnapshot().findTaskToUrge()
 	if no != nil {
-		return s.refuseOrReplay(ctx, call, Prepared{Case: loaded.Case}, no)
+		return s.RefuseOrReplay(ctx, call, Prepared{Case: loaded.Case}, no)
 	}
 
 	return s.ActOnTask(ctx, call, task, TaskAction{

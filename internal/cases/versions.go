@@ -37,7 +37,7 @@ func StepsVersionsOf(current procedure.Procedure, filed procedure.Filing, defini
 func (b *detailBuilder) addStepsVersions(context.Context) error {
 	current, isListed := b.service.Procedure(b.loaded.Case.Kind)
 	if !isListed {
-		current = b.loaded.proc
+		current = b.loaded.Proc
 	}
 	b.detail.StepsVersions = StepsVersionsOf(current, b.loaded.filed, b.loaded.Case.Version)
 	return nil

@@ -101,7 +101,7 @@ func (s *Service) recheckApproval(ctx context.Context, t record.Task, c procedur
 // or else the filing.
 func (loaded Loaded) lastApplicationCommand(filing record.Filing) string {
 	for i, v := range slices.Backward(filing.Versions) {
-		stage, _ := loaded.proc.Stage(v.Stage)
+		stage, _ := loaded.Proc.Stage(v.Stage)
 		if i > 0 && rewritesApplication(stage) {
 			return v.Command
 		}

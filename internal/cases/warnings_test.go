@@ -65,7 +65,7 @@ func TestAnApprovalIsCheckedAgainstTodaysFacts(t *testing.T) {
 func TestTheWarningsAreThoseOfTheLastWholeApplication(t *testing.T) {
 	t.Parallel()
 	loaded := newSample().Loaded
-	loaded.proc.Stages[0].Writes = []string{procedure.Application}
+	loaded.Proc.Stages[0].Writes = []string{procedure.Application}
 	last := func(versions ...record.FormVersion) string {
 		return loaded.lastApplicationCommand(record.Filing{Command: "filing", Versions: versions})
 	}

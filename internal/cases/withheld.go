@@ -32,12 +32,12 @@ const withheldOpinion = "（涉及个人情况，不显示）"
 // applyWithheld works out what is withheld from the user. It returns the case with that list in loaded.withheld, and
 // with its tasks concealed and redacted.
 func (s *Service) applyWithheld(ctx context.Context, loaded Loaded) (Loaded, error) {
-	loaded.conceal = s.newConcealer(ctx, loaded.proc, loaded.Case.Number)
+	loaded.conceal = s.newConcealer(ctx, loaded.Proc, loaded.Case.Number)
 	if loaded.conceal != nil {
 		loaded.Tasks = slicex.Map(loaded.Tasks, loaded.conceal.applyToTask)
 	}
 
-	declared := loaded.proc.Withheld
+	declared := loaded.Proc.Withheld
 	if declared.IsEmpty() {
 		return loaded, nil
 	}
@@ -47,8 +47,8 @@ func (s *Service) applyWithheld(ctx context.Context, loaded Loaded) (Loaded, err
 		Opinions: slices.DeleteFunc(slices.Clone(declared.Opinions), loaded.readsOpinion),
 	}
 	// The roll is the list of voters. Whoever may read it may also read their names in the form.
-	if mayReadRoll := s.extension(loaded.proc).MayReadRoll; mayReadRoll != nil && len(declared.Names) > 0 {
-		may, err := mayReadRoll(loaded.scopedContext(ctx), loaded.Case)
+	if mayReadRoll := s.ExtensionOf(loaded.Proc).MayReadRoll; mayReadRoll != nil && len(declared.Names) > 0 {
+		may, err := mayReadRoll(loaded.ScopedContext(ctx), loaded.Case)
 		if err != nil {
 			return loaded, err
 		}
@@ -67,7 +67,7 @@ func (s *Service) applyWithheld(ctx context.Context, loaded Loaded) (Loaded, err
 // clerk who works for such a post is no reader.
 func (loaded Loaded) readsOpinion(o procedure.PrivateOpinion) bool {
 	_, isApplicant := loaded.applicantActor()
-	if (isApplicant && !loaded.isPartyToCase()) || loaded.who.Has(examinerRoles...) {
+	if (isApplicant && !loaded.isPartyToCase()) || loaded.Who.Has(examinerRoles...) {
 		return true
 	}
 	return slices.ContainsFunc(loaded.Tasks, func(t record.Task) bool {
@@ -83,7 +83,7 @@ func (loaded Loaded) withholdsAnswer(t record.Task, answer procedure.Answer) boo
 	if !loaded.withheld.HasOpinion(t.Stage, answer) {
 		return false
 	}
-	return !loaded.holdsTask(t) || loaded.checkTaskRecusal(t) != nil
+	return !loaded.HoldsTask(t) || loaded.checkTaskRecusal(t) != nil
 }
 
 // redactTask replaces the opinion of t, and that of its helper, with a placeholder if the user may not read it.
@@ -115,13 +115,13 @@ func (s *Service) redactListedTask(ctx context.Context, t record.Task) (record.T
 	if !t.Unfinished() || !hasHelpersReply(t) || !p.Withheld.HasOpinion(t.Stage, helpersReply) {
 		return t, nil
 	}
-	loaded, err := s.loadCurrent(ctx, t.Case)
+	loaded, err := s.LoadCurrent(ctx, t.Case)
 	return loaded.redactTask(t), err
 }
 
 // isPrivateAnswer reports whether e is an answer, a helper's reply or a corrected opinion, and isPrivate holds for it.
 func (loaded Loaded) isPrivateAnswer(e procedure.Event, isPrivate func(record.Task, procedure.Answer) bool) bool {
-	if len(loaded.proc.Withheld.Opinions) == 0 {
+	if len(loaded.Proc.Withheld.Opinions) == 0 {
 		return false
 	}
 	if corrected, is := e.AsCorrectedOpinion(); is {
@@ -152,7 +152,7 @@ func (loaded Loaded) isPrivateCorrection(
 	if t.Answer != procedure.NoAnswer {
 		return isPrivate(t, t.Answer)
 	}
-	stage, _ := loaded.proc.Stage(o.Stage) // the answer has been taken back, and may have been any
+	stage, _ := loaded.Proc.Stage(o.Stage) // the answer has been taken back, and may have been any
 	return slices.ContainsFunc(stage.Options, func(option procedure.Option) bool { return isPrivate(t, option.Answer) })
 }
 
@@ -237,9 +237,9 @@ func (s *Service) hidesHashes(ctx context.Context, loaded Loaded, hidden []strin
 // other readers may not.
 func (loaded Loaded) listSensitiveTexts(events []procedure.Event) (texts []string) {
 	isPrivate := func(t record.Task, answer procedure.Answer) bool {
-		return loaded.proc.Withheld.HasOpinion(t.Stage, answer)
+		return loaded.Proc.Withheld.HasOpinion(t.Stage, answer)
 	}
-	columns := slicex.Filter(loaded.proc.Withheld.Names, func(c procedure.RollNames) bool { return !c.IsChoice })
+	columns := slicex.Filter(loaded.Proc.Withheld.Names, func(c procedure.RollNames) bool { return !c.IsChoice })
 
 	for _, e := range events {
 		if len(loaded.withheld.Names) == 0 {
@@ -269,7 +269,7 @@ func (s *Service) OpenDraft(ctx context.Context, d record.Draft) (record.Draft, 
 		return d, nil
 	}
 
-	loaded, err := s.loadCurrent(ctx, kept.Case)
+	loaded, err := s.LoadCurrent(ctx, kept.Case)
 	if procedure.IsNotFound(err) {
 		p, _ := s.Procedure(d.Kind)
 		loaded.withheld = p.Withheld

@@ -26,8 +26,8 @@ func TestWhereAPrivateOpinionIsWithheld(t *testing.T) {
 	t.Parallel()
 	private := func(stage string, answer procedure.Answer) func(*sample) {
 		return func(s *sample) {
-			s.proc.Withheld.Opinions = []procedure.PrivateOpinion{{Stage: stage, Answer: answer}}
-			s.withheld = s.proc.Withheld
+			s.Proc.Withheld.Opinions = []procedure.PrivateOpinion{{Stage: stage, Answer: answer}}
+			s.withheld = s.Proc.Withheld
 		}
 	}
 	refusals := private("review", procedure.Object)

@@ -25,7 +25,7 @@ RUN go mod download
 COPY . .
 COPY --from=console /src/web/dist ./web/dist
 ARG VERSION
-RUN go build -ldflags="-s -w -X gongzhi/app/installation/config.version=$VERSION" -o bin/ ./cmd/gongzhi-server ./cmd/gongzhi-worker
+RUN go build -ldflags="-s -w -X gongzhi/internal/app/installation/config.version=$VERSION" -o bin/ ./cmd/gongzhi-server ./cmd/gongzhi-worker
 
 # For backup and restore: pg_dump has to be of the database's own version.
 FROM ${IMAGE_MIRROR:+${IMAGE_MIRROR}/library/}postgres:16.10-bookworm AS backup

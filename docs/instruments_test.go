@@ -20,12 +20,15 @@ var citation = regexp.MustCompile(strings.Join([]string{
 	`(\p{Han}+的做法)[：（]`,
 }, "|"))
 
+// declaring matches the files of the rules and the procedures.
+var declaring = regexp.MustCompile(`^(rules|internal/(procedure|admissions|elections|polls|purchases))/`)
+
 // leadIn matches the words of a sentence that come before an instrument's name.
 var leadIn = regexp.MustCompile(`^(.*(见|按|依照|达到|核对))?(中华人民共和国)?`)
 
 // findUnlisted returns the instruments that text cites and table lacks.
 func findUnlisted(text, table string) (unlisted []string) {
-	examples := []string{"财采〔2026〕3号", "某政办〔2026〕3号", "望办发〔2026〕1号"}
+	examples := []string{"财采〔2026〕3号", "某政办〔2026〕3号", "望办发〔2026〕1号", "财预〔2027〕12号"}
 	for _, groups := range citation.FindAllStringSubmatch(text, -1) {
 		name := leadIn.ReplaceAllString(strings.Join(groups[1:], ""), "")
 		if !strings.Contains(table, name) && !slices.Contains(examples, name) {
@@ -53,8 +56,7 @@ func TestEveryCitedInstrumentIsInTheHandbooksTable(t *testing.T) {
 	require.Contains(t, files, "rules/data/purchase.json")
 
 	for file, text := range files {
-		declares := strings.HasPrefix(file, "procedure/") || strings.HasPrefix(file, "rules/")
-		if declares && !strings.Contains(file, "test") && !strings.Contains(file, "/released/") {
+		if declaring.MatchString(file) && !strings.Contains(file, "test") && !strings.Contains(file, "/released/") {
 			assert.Empty(t, findUnlisted(text, table), file)
 		}
 	}

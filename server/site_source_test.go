@@ -29,7 +29,7 @@ func TestResponsesKeepTheBasePath(t *testing.T) {
 	}
 
 	project := os.DirFS("..")
-	for _, folder := range []string{"server", "internal", "features", "app"} {
+	for _, folder := range []string{"server", "internal", "activities"} {
 		require.NoError(t, fs.WalkDir(project, folder, func(name string, _ fs.DirEntry, err error) error {
 			if err != nil || !strings.HasSuffix(name, ".go") || strings.HasSuffix(name, "_test.go") ||
 				name == "server/rest/site.go" {

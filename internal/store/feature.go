@@ -18,7 +18,7 @@ import (
 	"gongzhi/internal/store/visibility"
 )
 
-// This file is what the stores below this package and those of the features (features/*/store) build on.
+// This file is what the stores below this package and those of the features (internal/*/store) build on.
 
 // ReadDB returns the read-only connections.
 func (r *Reader) ReadDB() *db.Reader { return r.db }

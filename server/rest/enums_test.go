@@ -63,8 +63,7 @@ func productFiles(t *testing.T) (files []sourceFile) {
 	t.Helper()
 	const root = "../.."
 	for _, top := range []string{
-		"calendar", "rules", "procedure", "internal", "server", "features", "workflows/forecast", "workflows/recovery",
-		"app",
+		"calendar", "rules", "internal", "server", "workflows/forecast", "workflows/recovery",
 	} {
 		err := filepath.WalkDir(filepath.Join(root, top), func(name string, _ fs.DirEntry, err error) error {
 			if err != nil || filepath.Ext(name) != ".go" || strings.HasSuffix(name, "_test.go") {

@@ -81,7 +81,7 @@ func TestDrillPapersIncludeEveryTemplate(t *testing.T) {
 		return err
 	}
 
-	for _, folder := range []string{"app", "features", "internal", "procedure", "server"} {
+	for _, folder := range []string{"internal", "server"} {
 		require.NoError(t, fs.WalkDir(source, folder, check))
 	}
 	const frame = "internal/document/redhead.txt" // printed around each RedHeadText

@@ -11,7 +11,7 @@ OUT := bin
 release: need-go web
 	@[ -n '$(VERSION)' ] || { echo 'git names no version here: add VERSION=1.0' >&2; exit 1; }
 	@$(OLDER_GO)
-	$(GO_BUILD) -ldflags='-s -w -X gongzhi/app/installation/config.version=$(VERSION)' -o $(OUT)/release/ $(PROGRAMS)
+	$(GO_BUILD) -ldflags='-s -w -X gongzhi/internal/app/installation/config.version=$(VERSION)' -o $(OUT)/release/ $(PROGRAMS)
 	set -e; for name in gongzhi gongzhi-server gongzhi-worker; do \
 		GOARCH= GOOS= go run github.com/CycloneDX/cyclonedx-gomod/cmd/cyclonedx-gomod@v1.10.0 bin -json -std -version '$(VERSION)' -output $(OUT)/release/$$name.cdx.json $(OUT)/release/$$name; \
 	done

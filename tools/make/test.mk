@@ -55,7 +55,7 @@ histories: ## record the scripts that have no history; RELEASE=COMMIT keeps the 
 
 .PHONY: store
 store: need-postgres $(PGSTART) ## the store on SQLite and on a PostgreSQL in a temporary folder
-	$(PGSTART) -- $(GO_TEST) ./internal/store/... ./features/*/store ./test/stores
+	$(PGSTART) -- $(GO_TEST) ./internal/store/... ./internal/*/store ./test/stores
 
 .PHONY: system
 system: need-postgres build $(PGSTART) ## the real programs, driven through the API

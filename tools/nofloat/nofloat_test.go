@@ -12,5 +12,5 @@ import (
 func TestPlanted(t *testing.T) {
 	t.Parallel()
 	analysistest.Run(t, analysistest.TestData(), nofloat.Analyzer, "gongzhi/rules",
-		"gongzhi/features/polls/ballot/ledger", "gongzhi/internal/ops")
+		"gongzhi/internal/polls/ballot/ledger", "gongzhi/internal/ops")
 }

@@ -28,9 +28,9 @@ func TestEveryKindHasOnePackageAndOneFamily(t *testing.T) {
 	}
 }
 
-func TestAKindBelowAnotherProcedure(t *testing.T) {
+func TestAKindIsTestedWithItsFamily(t *testing.T) {
 	out, err := chooseTests("recall")
-	if err != nil || !strings.HasPrefix(out, "./internal/elections/election/...\n./workflows/elections -kind=recall\n") {
+	if err != nil || !strings.HasPrefix(out, "./internal/elections/...\n./workflows/elections -kind=recall\n") {
 		t.Errorf("%v\n%s", err, out)
 	}
 }

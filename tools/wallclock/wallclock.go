@@ -14,11 +14,11 @@ import (
 
 var (
 	// free are the folders that may read the wall clock: they inject it into all others.
-	free = []string{"cmd", "app", "internal/embedded", "server/servertest", "workflows/workflowtest", "test"}
+	free = []string{"cmd", "internal/app", "internal/embedded", "server/servertest", "workflows/workflowtest", "test"}
 	// bound are the folders below those that get the clock injected all the same.
 	bound = []string{"internal/app/demo", "internal/app/installation"}
 	// injecting are the folders that may name time.Now as the default of an injected clock, but not call it.
-	injecting = []string{"store", "internal/app/installation/config"}
+	injecting = []string{"internal/store", "internal/app/installation/config"}
 )
 
 // directive allows one use of the wall clock, on its own line or on the line before, when a reason follows it.

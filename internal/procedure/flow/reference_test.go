@@ -245,7 +245,7 @@ func (r *reference) listKeys(object reflect.Type, indent string) string {
 		}
 
 		isVerb := object == reflect.TypeFor[Line]() && slices.Contains(listVerbs(), key)
-		example := textIf(isVerb, " ([example](../procedure/flow/testdata/verbs/"+key+".yaml))")
+		example := textIf(isVerb, " ([example](../internal/procedure/flow/testdata/verbs/"+key+".yaml))")
 		fmt.Fprintf(&items, "%s- %s: %s%s.\n%s", indent, head, words, example, values)
 		inner := elementOf(f.Type)
 		if inner.Kind() == reflect.Struct && !slices.Contains(referenceSections(), inner) {

@@ -20,7 +20,7 @@ var jsonPattern = regexp.MustCompile(`%"|":\S*%|"%('|$)`)
 
 func TestStoresSearchJSONOnlyWithNamedPatterns(t *testing.T) {
 	t.Parallel()
-	for _, glob := range []string{"../*.go", "../*/*.go", "../../../features/*/store/*.go"} {
+	for _, glob := range []string{"../*.go", "../*/*.go", "../../*/store/*.go"} {
 		files, err := filepath.Glob(glob)
 		require.NoError(t, err)
 		require.NotEmpty(t, files, glob)

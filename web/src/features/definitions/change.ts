@@ -1,5 +1,5 @@
 // A procedure can have stages that are started on demand, to change an approved case while it is being carried out
-// (procedure/flow/change.go). A line is one step of the procedure.
+// (internal/procedure/flow/change.go). A line is one step of the procedure.
 import { type Placed, placesOf } from "./order";
 import type { Definition, Field } from "./types";
 

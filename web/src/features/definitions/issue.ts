@@ -1,4 +1,4 @@
-// Defaults for the documents that a step of a procedure issues (procedure/flow/issue.go).
+// Defaults for the documents that a step of a procedure issues (internal/procedure/flow/issue.go).
 import { fieldOf, mapLines, placeOf, putLine } from "./order";
 import { mapTargets } from "./references";
 import type { Definition, Field, Line } from "./types";

@@ -1,4 +1,4 @@
-// The form of a draft as the server will publish it (procedure/flow/published.go), for the preview.
+// The form of a draft as the server will publish it (internal/procedure/flow/published.go), for the preview.
 import type { FieldSchema, FormHints } from "../../lib/form";
 import { methodOf, methodWords } from "./computed";
 import { fieldOf, placeOf } from "./order";

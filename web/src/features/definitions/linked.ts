@@ -44,7 +44,7 @@ const reported: Record<string, Record<string, string> | undefined> = {
 };
 const bounds: Record<string, string[] | undefined> = { cast: ["all"], agreed: ["cast", "all"] };
 
-/** What the votes and elections of a definition report. It agrees with procedure/flow/open_figures.go. */
+/** What the votes and elections of a definition report. It agrees with internal/procedure/flow/open_figures.go. */
 export function figuresOf(d: Definition): Figure[] {
   return placesOf(d).flatMap(({ name: line, line: { open } }) =>
     open

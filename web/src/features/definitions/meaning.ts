@@ -1,5 +1,5 @@
-// An answer in a procedure has a meaning, such as consent or refusal (procedure/flow/meaning.go). This file sets the
-// meaning, and the settings that follow from it.
+// An answer in a procedure has a meaning, such as consent or refusal (internal/procedure/flow/meaning.go). This file
+// sets the meaning, and the settings that follow from it.
 import { newAnswer, refusal, withRefusal, withRejectedEnd } from "./create";
 import { placeOf, placesOf, putLine, reachOf } from "./order";
 import { mapAnswers, withTarget } from "./references";

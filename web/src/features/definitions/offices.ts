@@ -1,4 +1,5 @@
-// Lets a stage be assigned to an office (科室), which is a team within a unit. See procedure/office.go for their roles.
+// Lets a stage be assigned to an office (科室), which is a team within a unit. See internal/procedure/office.go for
+// their roles.
 import { mapLines } from "./order";
 import type { Definition, Option, Post, Who } from "./types";
 

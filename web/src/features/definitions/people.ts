@@ -1,4 +1,5 @@
-// Helpers for the person who files a case (procedure/flow/filer.go): who may do so, and who their superiors are.
+// Helpers for the person who files a case (internal/procedure/flow/filer.go): who may do so, and who their superiors
+// are.
 import { officeOf } from "./offices";
 import type { Definition, Option, Post, Who } from "./types";
 
@@ -23,7 +24,7 @@ export function filingPosts(d: Definition, posts: Post[]): Option[] {
   ];
 }
 
-/** The leaders of the filer to whom a stage can go (procedure/leader.go). */
+/** The leaders of the filer to whom a stage can go (internal/procedure/leader.go). */
 export const leaderTitles = { office: "发起人的科室负责人", superior: "发起人的分管领导" };
 
 const heads = ["street.head", "department.head", "community.director"];

@@ -1,4 +1,4 @@
-// The format of a definition (procedure/flow/format.go) by the names that it has there.
+// The format of a definition (internal/procedure/flow/format.go) by the names that it has there.
 import type { components } from "../../api/schema";
 
 type S = components["schemas"];

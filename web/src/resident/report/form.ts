@@ -1,5 +1,5 @@
 // Turns what a resident has typed into the values of a request, and finds the usual mistakes before it is sent.
-// The server checks everything again, and its rules count (procedure/flow/intake.go).
+// The server checks everything again, and its rules count (internal/procedure/flow/intake.go).
 
 import type { ApiError } from "../../api/errors";
 import type { Field, PublicForm } from "./api";

@@ -3,7 +3,7 @@ package store
 import (
 	"gorm.io/gorm"
 
-	"gongzhi/store/db"
+	"gongzhi/internal/store/db"
 )
 
 var newest = db.Ascending("polls", "prepared", "number")

@@ -1,6 +1,6 @@
 package planted
 
-import "gongzhi/procedure"
+import "gongzhi/internal/procedure"
 
 type Form struct{ Version procedure.StepsVersion }
 

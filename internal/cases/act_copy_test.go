@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"testing"
 
+	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
@@ -23,7 +24,7 @@ func (s *copyStore) CaseCopies(context.Context, string) ([]record.Copy, error) {
 }
 
 func (s *copyStore) Case(context.Context, record.Scope, string) (record.Case, error) {
-	return s.w.kase, nil
+	return s.w.Case, nil
 }
 
 func (s *copyStore) MarkCopyRead(ctx context.Context, command record.Command) (record.Command, bool, error) {
@@ -36,14 +37,14 @@ func TestWhoMarksACopyAsRead(t *testing.T) {
 	const id = "G-1.7"
 	reads := func(user, id string) workplaceRule[string] {
 		return serviceRuleOf(t, func(w *workplace) (string, error) {
-			if _, err := w.service.ReadCopy(w.as(t, user), idempotency.Call{User: user, Key: "key"}, id); err != nil {
-				return refusalCode(t, err), nil
+			if _, err := w.service.ReadCopy(w.As(t, user), idempotency.Call{User: user, Key: "key"}, id); err != nil {
+				return casestest.RefusalCode(t, err), nil
 			}
-			stored := w.stored["key"]
-			return fmt.Sprintf("%s read %s, %d sent", stored.Actor.User, stored.Task, len(w.sent)), nil
+			stored := w.Stored["key"]
+			return fmt.Sprintf("%s read %s, %d sent", stored.Actor.User, stored.Task, len(w.Sent)), nil
 		}, func(w *workplace) {
 			store := &copyStore{Reader: w.service.Reader, Commands: w.service.Commands, w: w}
-			store.copy = record.Copy{ID: "G-1.7", To: streetHead()}
+			store.copy = record.Copy{ID: "G-1.7", To: casestest.StreetHead()}
 			w.service.Reader, w.service.Commands = store, store
 		})
 	}

@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 )
@@ -24,7 +25,7 @@ func TestWhoMayAnswerATask(t *testing.T) {
 			name: "a head who also holds the post may",
 			user: "zhao",
 			change: func(w *workplace) {
-				w.appoint("zhao", "street", procedure.StreetOffice)
+				w.Appoint("zhao", "street", procedure.StreetOffice)
 			},
 			may: true,
 		},
@@ -32,9 +33,9 @@ func TestWhoMayAnswerATask(t *testing.T) {
 			name: "a person whom it names may not after he has moved",
 			user: "li",
 			change: func(w *workplace) {
-				w.review().Holder.User = "li"
-				w.dismiss("li")
-				w.appoint("li", "district", procedure.Hotline)
+				w.Review().Holder.User = "li"
+				w.Dismiss("li")
+				w.Appoint("li", "district", procedure.Hotline)
 			},
 			may: false,
 		},
@@ -42,7 +43,7 @@ func TestWhoMayAnswerATask(t *testing.T) {
 			name: "a holder whom the form names as a party may not",
 			user: "li",
 			change: func(w *workplace) {
-				w.nameParty(procedure.Party{User: "li"})
+				w.NameParty(procedure.Party{User: "li"})
 			},
 			may: false,
 		},
@@ -50,9 +51,9 @@ func TestWhoMayAnswerATask(t *testing.T) {
 			name: "a holder who has left a party's unit since the filing may not",
 			user: "li",
 			change: func(w *workplace) {
-				w.appoint("li", "district", procedure.Hotline)
-				w.posts[len(w.posts)-1].To = "2026-10-14"
-				w.nameParty(procedure.Party{Unit: "district"})
+				w.Appoint("li", "district", procedure.Hotline)
+				w.Posts[len(w.Posts)-1].To = "2026-10-14"
+				w.NameParty(procedure.Party{Unit: "district"})
 			},
 			may: false,
 		},
@@ -60,8 +61,8 @@ func TestWhoMayAnswerATask(t *testing.T) {
 			name: "he may if the party is another person of that unit",
 			user: "li",
 			change: func(w *workplace) {
-				w.appoint("li", "district", procedure.Hotline)
-				w.nameParty(procedure.Party{Unit: "district", Name: "wang"})
+				w.Appoint("li", "district", procedure.Hotline)
+				w.NameParty(procedure.Party{Unit: "district", Name: "wang"})
 			},
 			may: true,
 		},
@@ -70,18 +71,18 @@ func TestWhoMayAnswerATask(t *testing.T) {
 			w := newWorkplace()
 			test.change(w)
 
-			_, err := w.act(t, test.user, w.review(), agreement())
+			_, err := w.act(t, test.user, w.Review(), agreement())
 
 			if !test.may {
 				require.NotNil(t, procedure.AsError(err))
 				assert.Equal(t, procedure.Forbidden, procedure.AsError(err).Kind)
-				assert.Empty(t, w.stored)
+				assert.Empty(t, w.Stored)
 				return
 			}
 			require.NoError(t, err)
-			assert.Equal(t, test.user, w.sent[0].Actor.User)
-			assert.Equal(t, procedure.StreetOffice, w.sent[0].Actor.Role)
-			assert.Equal(t, w.kase.Seq, w.sent[0].Head, "the command names the event up to which it was checked")
+			assert.Equal(t, test.user, w.Sent[0].Actor.User)
+			assert.Equal(t, procedure.StreetOffice, w.Sent[0].Actor.Role)
+			assert.Equal(t, w.Case.Seq, w.Sent[0].Head, "the command names the event up to which it was checked")
 		})
 	}
 }
@@ -93,7 +94,7 @@ func TestWhatAnAnswerMustBring(t *testing.T) {
 		answer TaskAction
 		want   string
 	}{
-		{name: "a consent needs no opinion", answer: TaskAction{Answer: procedure.Agree}, want: accepted},
+		{name: "a consent needs no opinion", answer: TaskAction{Answer: procedure.Agree}, want: casestest.Accepted},
 		{name: "a refusal needs one", answer: TaskAction{Answer: procedure.Object}, want: "opinion.required"},
 		{
 			name:   "white space is no opinion",
@@ -103,18 +104,18 @@ func TestWhatAnAnswerMustBring(t *testing.T) {
 		{
 			name:   "a refusal with a reason passes",
 			answer: TaskAction{Answer: procedure.Object, Opinion: "材料不全"},
-			want:   accepted,
+			want:   casestest.Accepted,
 		},
 		{name: "a payment needs its receipt", answer: TaskAction{Answer: procedure.Paid}, want: "attachment.required"},
 		{
 			name:   "his own new upload serves",
 			answer: TaskAction{Answer: procedure.Paid, Files: []string{"new"}},
-			want:   accepted,
+			want:   casestest.Accepted,
 		},
 		{
 			name:   "his file of this case serves",
 			answer: TaskAction{Answer: procedure.Paid, Files: []string{"here"}},
-			want:   accepted,
+			want:   casestest.Accepted,
 		},
 		{
 			name:   "his file of another case does not",
@@ -144,18 +145,18 @@ func TestWhatAnAnswerMustBring(t *testing.T) {
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			w := newWorkplace()
-			w.files = []record.Attachment{
+			w.Files = []record.Attachment{
 				{ID: "new", By: "li"},
-				{ID: "here", By: "li", Case: grantNumber},
+				{ID: "here", By: "li", Case: casestest.GrantNumber},
 				{ID: "used", By: "li", Case: "G-2"},
 				{ID: "zhao's", By: "zhao"},
 			}
 			test.answer.Action = procedure.ActAnswer
 
-			_, err := w.act(t, "li", w.review(), test.answer)
+			_, err := w.act(t, "li", w.Review(), test.answer)
 
-			assert.Equal(t, test.want, refusalCode(t, err))
-			assert.Equal(t, test.want == accepted, len(w.stored) == 1, "bad input stores nothing")
+			assert.Equal(t, test.want, casestest.RefusalCode(t, err))
+			assert.Equal(t, test.want == casestest.Accepted, len(w.Stored) == 1, "bad input stores nothing")
 		})
 	}
 }
@@ -167,21 +168,21 @@ func TestToWhomATaskCanBeTransferred(t *testing.T) {
 
 	disable := func(code string) func(*workplace) {
 		return func(w *workplace) {
-			unit := w.units[code]
+			unit := w.Units[code]
 			unit.Disabled = true
-			w.units[code] = unit
+			w.Units[code] = unit
 		}
 	}
 
-	zhaoIsParty := func(w *workplace) { w.nameParty(procedure.Party{User: "zhao"}) }
+	zhaoIsParty := func(w *workplace) { w.NameParty(procedure.Party{User: "zhao"}) }
 	for _, test := range []struct {
 		name   string
 		to     Target
 		change func(*workplace)
 		want   string
 	}{
-		{name: "it goes to a post", to: head, change: unchanged, want: accepted},
-		{name: "it goes to a person", to: zhao, change: unchanged, want: accepted},
+		{name: "it goes to a post", to: head, change: unchanged, want: casestest.Accepted},
+		{name: "it goes to a person", to: zhao, change: unchanged, want: casestest.Accepted},
 		{name: "a unit alone is no target", to: Target{Unit: "street"}, change: unchanged, want: "target.choice"},
 		{
 			name:   "a post and a person are two targets",
@@ -210,21 +211,21 @@ func TestToWhomATaskCanBeTransferred(t *testing.T) {
 		{
 			name:   "he must work there today",
 			to:     zhao,
-			change: func(w *workplace) { w.dismiss("zhao") },
+			change: func(w *workplace) { w.Dismiss("zhao") },
 			want:   "target.absent",
 		},
 		{
 			name:   "his account must be in use",
 			to:     zhao,
-			change: func(w *workplace) { w.disabled = []string{"zhao"} },
+			change: func(w *workplace) { w.Disabled = []string{"zhao"} },
 			want:   "target.absent",
 		},
 		{
 			name: "he must do more than read in that unit",
 			to:   Target{Unit: "street", User: "wang"},
 			change: func(w *workplace) {
-				w.appoint("wang", "street", procedure.UnitReader)
-				w.appoint("wang", "district", procedure.Hotline)
+				w.Appoint("wang", "street", procedure.UnitReader)
+				w.Appoint("wang", "district", procedure.Hotline)
 			},
 			want: "target.read_only",
 		},
@@ -234,7 +235,7 @@ func TestToWhomATaskCanBeTransferred(t *testing.T) {
 			change: disable("district"),
 			want:   "unit.disabled",
 		},
-		{name: "a disabled unit finishes its own", to: head, change: disable("street"), want: accepted},
+		{name: "a disabled unit finishes its own", to: head, change: disable("street"), want: casestest.Accepted},
 		{
 			name:   "it does not go to the applicant",
 			to:     Target{Unit: "bureau", User: "sun"},
@@ -253,20 +254,20 @@ func TestToWhomATaskCanBeTransferred(t *testing.T) {
 			to:   head,
 			change: func(w *workplace) {
 				zhaoIsParty(w)
-				w.appoint("wang", "street", procedure.StreetHead)
+				w.Appoint("wang", "street", procedure.StreetHead)
 			},
-			want: accepted,
+			want: casestest.Accepted,
 		},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			w := newWorkplace()
 			test.change(w)
 
-			_, err := w.act(t, "li", w.review(), transferTo(test.to))
+			_, err := w.act(t, "li", w.Review(), transferTo(test.to))
 
-			require.Equal(t, test.want, refusalCode(t, err))
-			if test.want == accepted {
-				sent := w.sent[0].Target
+			require.Equal(t, test.want, casestest.RefusalCode(t, err))
+			if test.want == casestest.Accepted {
+				sent := w.Sent[0].Target
 				assert.Equal(t, test.to, Target{Unit: sent.Unit, Role: sent.Role, User: sent.User})
 			}
 		})
@@ -276,7 +277,7 @@ func TestToWhomATaskCanBeTransferred(t *testing.T) {
 func TestNobodyTakesOverASecondSeatOfACosigning(t *testing.T) {
 	t.Parallel()
 	zhao := procedure.Holder{Unit: "street", User: "zhao"}
-	secondHead := func(w *workplace) { w.appoint("wang", "street", procedure.StreetHead) }
+	secondHead := func(w *workplace) { w.Appoint("wang", "street", procedure.StreetHead) }
 	for _, test := range []struct {
 		name   string
 		to     procedure.Holder
@@ -285,7 +286,7 @@ func TestNobodyTakesOverASecondSeatOfACosigning(t *testing.T) {
 	}{
 		{
 			name: "the other signing post does not take it",
-			to:   streetHead(),
+			to:   casestest.StreetHead(),
 			change: func(w *workplace, _ *record.Task) {
 				secondHead(w)
 			},
@@ -301,7 +302,7 @@ func TestNobodyTakesOverASecondSeatOfACosigning(t *testing.T) {
 			name: "he does not while a helper has his task",
 			to:   zhao,
 			change: func(_ *workplace, ofHead *record.Task) {
-				ofHead.Owner, ofHead.Holder = new(streetHead()), procedure.Holder{Unit: "street", User: "helper"}
+				ofHead.Owner, ofHead.Holder = new(casestest.StreetHead()), procedure.Holder{Unit: "street", User: "helper"}
 			},
 			want: "target.cosigner",
 		},
@@ -311,14 +312,14 @@ func TestNobodyTakesOverASecondSeatOfACosigning(t *testing.T) {
 			change: func(w *workplace, _ *record.Task) {
 				secondHead(w)
 			},
-			want: accepted,
+			want: casestest.Accepted,
 		},
 		{
 			name: "he does not once he has signed",
 			to:   zhao,
 			change: func(w *workplace, ofHead *record.Task) {
 				secondHead(w)
-				w.agreed(ofHead, "zhao")
+				w.Agreed(ofHead, "zhao")
 			},
 			want: "target.cosigner",
 		},
@@ -326,10 +327,10 @@ func TestNobodyTakesOverASecondSeatOfACosigning(t *testing.T) {
 			name: "he does if he signed in another round",
 			to:   zhao,
 			change: func(w *workplace, ofHead *record.Task) {
-				w.agreed(ofHead, "zhao")
-				w.review().Round = 2
+				w.Agreed(ofHead, "zhao")
+				w.Review().Round = 2
 			},
-			want: accepted,
+			want: casestest.Accepted,
 		},
 		{
 			name: "he does if his own task was dropped",
@@ -337,16 +338,20 @@ func TestNobodyTakesOverASecondSeatOfACosigning(t *testing.T) {
 			change: func(_ *workplace, ofHead *record.Task) {
 				ofHead.State = record.TaskClosed
 			},
-			want: accepted,
+			want: casestest.Accepted,
 		},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			w := newWorkplace()
-			test.change(w, w.cosign())
+			test.change(w, w.Cosign())
 
-			err := w.service.CheckSuccessor(t.Context(), HandedTask{Case: grantNumber, Task: w.review().ID}, test.to)
+			err := w.service.CheckSuccessor(
+				t.Context(),
+				HandedTask{Case: casestest.GrantNumber, Task: w.Review().ID},
+				test.to,
+			)
 
-			assert.Equal(t, test.want, refusalCode(t, err))
+			assert.Equal(t, test.want, casestest.RefusalCode(t, err))
 		})
 	}
 }

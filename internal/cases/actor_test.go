@@ -13,18 +13,18 @@ import (
 func TestAPersonStartsAProcedureOnceInEachUnit(t *testing.T) {
 	t.Parallel()
 	holds := func(unit string, role procedure.Role) func(*workplace) {
-		return func(w *workplace) { w.appoint("wang", unit, role) }
+		return func(w *workplace) { w.Appoint("wang", unit, role) }
 	}
 	office, head := holds("street", procedure.StreetOffice), holds("street", procedure.StreetHead)
 	counsel := holds("street", procedure.StreetCounsel)
 	rule := serviceRuleOf(t, func(w *workplace) ([]procedure.Role, error) {
-		starters, refusal := Starters(access.From(w.as(t, "wang")), w.grant, w.grant.CanBeStartedBy)
+		starters, refusal := Starters(access.From(w.As(t, "wang")), w.Grant, w.Grant.CanBeStartedBy)
 		if refusal != nil {
 			assert.Equal(t, procedure.Forbidden, refusal.Kind)
 			return nil, nil
 		}
 		return slicex.Map(starters, func(who *access.Principal) procedure.Role { return who.Active.Role }), nil
-	}, func(w *workplace) { w.grant.Also = []procedure.Role{procedure.StreetOffice, procedure.StreetHead} })
+	}, func(w *workplace) { w.Grant.Also = []procedure.Role{procedure.StreetOffice, procedure.StreetHead} })
 
 	rule.gives([]procedure.Role{procedure.StreetOffice}, "in his post", office)
 	rule.gives([]procedure.Role{procedure.StreetOffice}, "in the first of two posts of a unit", office, head)

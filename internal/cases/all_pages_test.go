@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 )
@@ -31,7 +32,7 @@ func TestAnExportHasEachRowOnceAndAtMostTwentyThousand(t *testing.T) {
 	assert.Len(t, all, 20_000)
 
 	_, err = export(20_001)
-	assert.Equal(t, "export.many", refusalCode(t, err))
+	assert.Equal(t, "export.many", casestest.RefusalCode(t, err))
 }
 
 func TestAnExportNamesTheStreetOfAUnit(t *testing.T) {

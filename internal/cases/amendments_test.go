@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 )
@@ -46,21 +47,21 @@ func TestAHeadAmendsForAnOfficeOnlyWhileItIsEmpty(t *testing.T) {
 	t.Parallel()
 	office := procedure.OfficeRole(procedure.Street, "财政所")
 	staffed := func(w *workplace) {
-		w.appoint("wang", "street", procedure.StreetOffice)
-		w.posts[len(w.posts)-1].Office = "财政所"
+		w.Appoint("wang", "street", procedure.StreetOffice)
+		w.Posts[len(w.Posts)-1].Office = "财政所"
 	}
 	by := func(user string) workplaceRule[string] {
 		return serviceRuleOf(t, func(w *workplace) (string, error) {
 			action, err := w.load(t, user).findAmendmentAction("change")
 			return codeOrNone(action.refusal), err
 		}, func(w *workplace) {
-			change := stageOf("change", office)
+			change := casestest.StageOf("change", office)
 			change.Amends = &procedure.Amendment{During: []string{"review"}}
-			w.grant.Stages, w.service.Lists = append(w.grant.Stages, change), waitingLists{}
+			w.Grant.Stages, w.service.Lists = append(w.Grant.Stages, change), waitingLists{}
 		})
 	}
 	ruledOut := func(w *workplace) {
-		w.setIntake(func(intake *procedure.Intake) {
+		w.SetIntake(func(intake *procedure.Intake) {
 			intake.RefusedAnswers = func(context.Context, string, string, time.Time,
 			) (map[procedure.Answer]*procedure.Error, error) {
 				return map[procedure.Answer]*procedure.Error{procedure.Submit: {Code: "amend.signed"}}, nil
@@ -68,26 +69,26 @@ func TestAHeadAmendsForAnOfficeOnlyWhileItIsEmpty(t *testing.T) {
 		})
 	}
 
-	by("zhao").gives(accepted, "the head of an empty office")
+	by("zhao").gives(casestest.Accepted, "the head of an empty office")
 	by("zhao").gives("amend.not_decider", "not once it has a member", staffed)
-	by("wang").gives(accepted, "that member", staffed)
+	by("wang").gives(casestest.Accepted, "that member", staffed)
 	by("wang").gives("amend.signed", "unless the case rules it out", staffed, ruledOut)
 	by("li").gives("amend.not_decider", "not another post")
 	by("zhao").gives("amend.not_decider", "not in a unit without a part in the case", func(w *workplace) {
-		w.review().Holder.Unit = "bureau"
+		w.Review().Holder.Unit = "bureau"
 	})
 }
 
 func TestTheOpenTaskOfAStageIsNotOneThatWasAdded(t *testing.T) {
 	t.Parallel()
 	rule := serviceRuleOf(t, func(w *workplace) (string, error) {
-		return w.service.findOpenTask(t.Context(), nil, grantNumber, "review")
+		return w.service.findOpenTask(t.Context(), nil, casestest.GrantNumber, "review")
 	})
 
 	rule.gives("G-1.1", "the open one")
 	rule.gives("", "not an added signer's", reviewIsAdded)
 	rule.gives("", "not an answered one", reviewIsDone)
-	rule.gives("", "not another stage's", func(w *workplace) { w.review().Stage = "decide" })
+	rule.gives("", "not another stage's", func(w *workplace) { w.Review().Stage = "decide" })
 }
 
 func TestTheStreetThatACommunityBelongsToTodayDecidesItsAmendment(t *testing.T) {
@@ -97,23 +98,23 @@ func TestTheStreetThatACommunityBelongsToTodayDecidesItsAmendment(t *testing.T) 
 			action, err := w.load(t, user).findAmendmentAction("change")
 			return action.WhyNot, err
 		}, func(w *workplace) {
-			change := stageOf("change", procedure.StreetHead)
+			change := casestest.StageOf("change", procedure.StreetHead)
 			change.Seat.Where, change.Amends = procedure.AtStreets, &procedure.Amendment{During: []string{"review"}}
-			w.grant.Stages, w.service.Lists = append(w.grant.Stages, change), waitingLists{}
-			w.units["west"] = record.Unit{Code: "west", Name: "西街", Level: procedure.Street, District: "district"}
-			w.units["park"] = record.Unit{Code: "park", Level: procedure.Community, Parent: "west"}
-			w.appoint("wu", "west", procedure.StreetHead)
+			w.Grant.Stages, w.service.Lists = append(w.Grant.Stages, change), waitingLists{}
+			w.Units["west"] = record.Unit{Code: "west", Name: "西街", Level: procedure.Street, District: "district"}
+			w.Units["park"] = record.Unit{Code: "park", Level: procedure.Community, Parent: "west"}
+			w.Appoint("wu", "west", procedure.StreetHead)
 		})
 	}
 	aboutPark := func(w *workplace) {
 		filing := procedure.Filing{Facts: []byte(`{"community":"park"}`)}
-		w.events[0].Data = eventWithData(t, procedure.CaseStarted, procedure.Started{Filing: filing}).Data
+		w.Events[0].Data = eventWithData(t, procedure.CaseStarted, procedure.Started{Filing: filing}).Data
 	}
 	head := procedure.StreetHead.Title()
 
 	by("zhao").gives("", "a street that has taken part")
 	by("wu").gives("「change」由本办件的"+head+"决定。", "not another street")
-	by("wu").gives("", "the street of the community that has filed it", func(w *workplace) { w.kase.Unit = "park" })
+	by("wu").gives("", "the street of the community that has filed it", func(w *workplace) { w.Case.Unit = "park" })
 	by("wu").gives("", "the street of the community that it is about", aboutPark)
 	by("zhao").gives("「change」由社区当前所属的西街决定，请联系其"+head+"。", "and no longer its former street", aboutPark)
 }

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 )
@@ -22,9 +23,9 @@ func paymentAfterPublication(s *sample) {
 		Stage:      "decide",
 		State:      record.TaskDone,
 		Answer:     procedure.Agree,
-		OpenedAt:   inOctober(5).Start(),
+		OpenedAt:   casestest.InOctober(5).Start(),
 		ClosedAt:   new(s.Now),
-		HappenedOn: inOctober(9),
+		HappenedOn: casestest.InOctober(9),
 	}
 	publication := record.Task{
 		ID:       "publish",
@@ -33,7 +34,7 @@ func paymentAfterPublication(s *sample) {
 		Answer:   procedure.Publish,
 		OpenedAt: s.Now,
 		ClosedAt: new(s.Now),
-		Reached:  inOctober(9),
+		Reached:  casestest.InOctober(9),
 	}
 
 	s.Loaded.Tasks = []record.Task{decision, publication, payment}
@@ -46,22 +47,26 @@ func TestHowFarBeforeItsTaskAStepMayBeDated(t *testing.T) {
 		paymentAfterPublication)
 	var none calendar.Date
 
-	rule.gives(inOctober(9), "back to the decision")
-	rule.gives(inOctober(12), "which was entered on its day", func(s *sample) {
+	rule.gives(casestest.InOctober(9), "back to the decision")
+	rule.gives(casestest.InOctober(12), "which was entered on its day", func(s *sample) {
 		s.Loaded.Tasks[0].HappenedOn, s.Loaded.Tasks[0].ClosedAt = none, new(noonOf(12))
 		s.other.Reached, s.other.OpenedAt = none, noonOf(12)
 	})
-	rule.gives(inOctober(9), "from a branch", func(s *sample) { s.other.Lane, s.task.Lane = "1", "1.2" })
+	rule.gives(casestest.InOctober(9), "from a branch", func(s *sample) { s.other.Lane, s.task.Lane = "1", "1.2" })
 	rule.gives(none, "not into a branch", func(s *sample) { s.other.Lane, s.task.Lane = "1.2", "1" })
 	rule.gives(none, "not over an approval", func(s *sample) { s.other.Answer = procedure.Agree })
 	rule.gives(none, "not over a wait", func(s *sample) { s.other.ClosedAt = new(s.Now.Add(-48 * time.Hour)) })
 	rule.gives(none, "not over a hearing", func(s *sample) { s.Proc.Stages[2].Silence = procedure.Noted })
 	rule.gives(none, "not over a day in a form", func(s *sample) { s.Proc.Stages[2].DayField = "signed_on" })
-	rule.gives(none, "not over a stated day", func(s *sample) { s.other.HappenedOn = inOctober(14) })
+	rule.gives(none, "not over a stated day", func(s *sample) { s.other.HappenedOn = casestest.InOctober(14) })
 	rule.gives(none, "not over a new application", func(s *sample) {
 		s.Proc.Stages[2].Writes = []string{procedure.Application}
 	})
-	rule.gives(none, "not before the workflow's first day", func(s *sample) { s.task.Reached = inOctober(14) })
+	rule.gives(
+		none,
+		"not before the workflow's first day",
+		func(s *sample) { s.task.Reached = casestest.InOctober(14) },
+	)
 	rule.gives(none, "not for a step that is done here", func(s *sample) { s.stage.NoEarlierDay = true })
 }
 

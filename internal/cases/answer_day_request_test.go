@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 )
@@ -16,7 +17,7 @@ import (
 
 func newLateTypist() (*workplace, TaskAction) {
 	w := newWorkplace()
-	w.stage("review").Options[0].OffPlatform = true
+	w.Stage("review").Options[0].OffPlatform = true
 	answer := agreement()
 	answer.Happened = &HappenedInput{Day: "2026-10-13", Reason: "出差"}
 	return w, answer
@@ -24,7 +25,7 @@ func newLateTypist() (*workplace, TaskAction) {
 
 func TestTheSuperiorIsToldOfAnEarlierDayThatMakesTheAnswerTimely(t *testing.T) {
 	t.Parallel()
-	endOf := func(day int) *time.Time { return new(inOctober(day).End()) }
+	endOf := func(day int) *time.Time { return new(casestest.InOctober(day).End()) }
 	for _, c := range []struct {
 		name     string
 		deadline func(*workplace)
@@ -33,28 +34,28 @@ func TestTheSuperiorIsToldOfAnEarlierDayThatMakesTheAnswerTimely(t *testing.T) {
 		{name: "he is not without a deadline", deadline: func(*workplace) {}, isTold: false},
 		{
 			name:     "he is not if the answer is timely today",
-			deadline: func(w *workplace) { w.review().Due = endOf(15) },
+			deadline: func(w *workplace) { w.Review().Due = endOf(15) },
 			isTold:   false,
 		},
 		{
 			name:     "he is if the deadline has passed this moment",
-			deadline: func(w *workplace) { w.review().Due = &w.now },
+			deadline: func(w *workplace) { w.Review().Due = &w.Now },
 			isTold:   true,
 		},
 		{
 			name:     "he is if the meeting was on the last day",
-			deadline: func(w *workplace) { w.review().Due = endOf(13) },
+			deadline: func(w *workplace) { w.Review().Due = endOf(13) },
 			isTold:   true,
 		},
 		{
 			name:     "he is not if the meeting was late too",
-			deadline: func(w *workplace) { w.review().Due = endOf(12) },
+			deadline: func(w *workplace) { w.Review().Due = endOf(12) },
 			isTold:   false,
 		},
 		{
 			name: "he is if a missed deadline was extended since",
 			deadline: func(w *workplace) {
-				w.review().Due, w.review().Missed = endOf(20), &record.Missed{Due: *endOf(13)}
+				w.Review().Due, w.Review().Missed = endOf(20), &record.Missed{Due: *endOf(13)}
 			},
 			isTold: true,
 		},
@@ -63,16 +64,16 @@ func TestTheSuperiorIsToldOfAnEarlierDayThatMakesTheAnswerTimely(t *testing.T) {
 			w, answer := newLateTypist()
 			c.deadline(w)
 
-			_, err := w.act(t, "li", w.review(), answer)
+			_, err := w.act(t, "li", w.Review(), answer)
 
 			require.NoError(t, err)
-			sent := w.sent[0]
-			assert.Equal(t, &procedure.Happened{Day: inOctober(13), Backfilled: c.isTold}, sent.Happened)
+			sent := w.Sent[0]
+			assert.Equal(t, &procedure.Happened{Day: casestest.InOctober(13), Backfilled: c.isTold}, sent.Happened)
 			assert.Equal(t, "出差", sent.LateReason)
 			assert.Nil(t, sent.Confirmer)
 			require.Equal(t, c.isTold, sent.BackfillCopy != nil)
 			if c.isTold {
-				assert.Equal(t, streetHead(), sent.BackfillCopy.To)
+				assert.Equal(t, casestest.StreetHead(), sent.BackfillCopy.To)
 			}
 		})
 	}
@@ -81,9 +82,9 @@ func TestTheSuperiorIsToldOfAnEarlierDayThatMakesTheAnswerTimely(t *testing.T) {
 func TestAnEarlierDayNeedsAReasonOnlyIfTheSuperiorConfirmsIt(t *testing.T) {
 	t.Parallel()
 	dueOn := func(day int) func(*workplace) {
-		return func(w *workplace) { w.review().Due = new(inOctober(day).End()) }
+		return func(w *workplace) { w.Review().Due = new(casestest.InOctober(day).End()) }
 	}
-	expired := Blocker{Why: procedure.Conflictf("late", "已经过期"), LastDay: inOctober(13)}
+	expired := Blocker{Why: procedure.Conflictf("late", "已经过期"), LastDay: casestest.InOctober(13)}
 	refused := func(w *workplace) { w.blockAgreement(expired) }
 	for name, c := range map[string]struct {
 		arrange     func(*workplace)
@@ -100,14 +101,14 @@ func TestAnEarlierDayNeedsAReasonOnlyIfTheSuperiorConfirmsIt(t *testing.T) {
 			answer.Happened.Reason = " "
 			c.arrange(w)
 
-			_, err := w.act(t, "li", w.review(), answer)
+			_, err := w.act(t, "li", w.Review(), answer)
 
 			if c.needsReason {
-				assert.Equal(t, "happened.reason", refusalCode(t, err))
+				assert.Equal(t, "happened.reason", casestest.RefusalCode(t, err))
 				return
 			}
 			require.NoError(t, err)
-			assert.Equal(t, inOctober(13), w.sent[0].Happened.Day)
+			assert.Equal(t, casestest.InOctober(13), w.Sent[0].Happened.Day)
 		})
 	}
 }
@@ -115,13 +116,13 @@ func TestAnEarlierDayNeedsAReasonOnlyIfTheSuperiorConfirmsIt(t *testing.T) {
 func TestADayThatLiftsARefusalWaitsForTheSuperior(t *testing.T) {
 	t.Parallel()
 	w, answer := newLateTypist()
-	w.blockAnswer(procedure.Agree, Blocker{Why: procedure.Conflictf("late", "已经过期"), LastDay: inOctober(13)})
+	w.blockAnswer(procedure.Agree, Blocker{Why: procedure.Conflictf("late", "已经过期"), LastDay: casestest.InOctober(13)})
 
-	_, err := w.act(t, "li", w.review(), answer)
+	_, err := w.act(t, "li", w.Review(), answer)
 
 	require.NoError(t, err)
-	require.NotNil(t, w.sent[0].Confirmer)
-	assert.Equal(t, streetHead(), w.sent[0].Confirmer.Holder)
+	require.NotNil(t, w.Sent[0].Confirmer)
+	assert.Equal(t, casestest.StreetHead(), w.Sent[0].Confirmer.Holder)
 }
 
 func TestTheReasonForALateEntryIsAskedOnceInACase(t *testing.T) {
@@ -139,18 +140,21 @@ func TestTheReasonForALateEntryIsAskedOnceInACase(t *testing.T) {
 			w, answer := newLateTypist()
 			answer.Happened.Reason = ""
 			if c.hasDayField {
-				w.stage("review").DayField = "held"
+				w.Stage("review").DayField = "held"
 			} else {
-				w.review().Due = new(inOctober(13).End())
+				w.Review().Due = new(casestest.InOctober(13).End())
 			}
-			earlier := procedure.Answered{Happened: &procedure.Happened{Day: inOctober(9), Reason: c.earlier}}
-			w.events = append(w.events, eventWithData(t, procedure.TaskAnswered, earlier))
-			w.tasks = append(w.tasks, record.Task{ID: "earlier", State: record.TaskDone, HappenedOn: inOctober(9)})
+			earlier := procedure.Answered{Happened: &procedure.Happened{Day: casestest.InOctober(9), Reason: c.earlier}}
+			w.Events = append(w.Events, eventWithData(t, procedure.TaskAnswered, earlier))
+			w.Tasks = append(
+				w.Tasks,
+				record.Task{ID: "earlier", State: record.TaskDone, HappenedOn: casestest.InOctober(9)},
+			)
 
-			_, err := w.act(t, "li", w.review(), answer)
+			_, err := w.act(t, "li", w.Review(), answer)
 
 			require.NoError(t, err)
-			assert.Equal(t, c.want, w.sent[0].LateReason)
+			assert.Equal(t, c.want, w.Sent[0].LateReason)
 		})
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/procedure"
 )
 
@@ -35,9 +36,17 @@ func TestAnAnswerIsDatedBetweenThePreviousStepAndToday(t *testing.T) {
 func TestTheEarliestDayOfAnAnswer(t *testing.T) {
 	t.Parallel()
 	rule := ruleOf(t, func(s *sample) calendar.Date { return s.earliestDayOfTask(*s.task, procedure.Paid) })
-	rule.gives(inOctober(9), "the previous step was dated back", func(s *sample) { s.task.Reached = inOctober(9) })
-	rule.gives(inOctober(14), "reached yesterday", func(s *sample) { s.task.Reached = inOctober(14) })
-	rule.gives(calendar.Date{}, "reached today", func(s *sample) { s.task.Reached = inOctober(15) })
+	rule.gives(
+		casestest.InOctober(9),
+		"the previous step was dated back",
+		func(s *sample) { s.task.Reached = casestest.InOctober(9) },
+	)
+	rule.gives(
+		casestest.InOctober(14),
+		"reached yesterday",
+		func(s *sample) { s.task.Reached = casestest.InOctober(14) },
+	)
+	rule.gives(calendar.Date{}, "reached today", func(s *sample) { s.task.Reached = casestest.InOctober(15) })
 	rule.gives(calendar.Date{}, "an added signer", taskOfSigner)
 	rule.gives(calendar.Date{}, "a periodic report", func(s *sample) { s.task.Set.Period = "2026-09" })
 }
@@ -49,13 +58,13 @@ func TestAnEarlierDayLiftsOnlyABlockerWhoseLastDayItMeets(t *testing.T) {
 		earliest, last, happened calendar.Date
 		allowed, earlierOnly     bool
 	}{
-		"on the last day":         {inOctober(12), inOctober(13), inOctober(13), true, true},
-		"a day later":             {inOctober(12), inOctober(13), inOctober(14), false, true},
-		"no day is named":         {inOctober(12), inOctober(13), none, false, true},
-		"reached on the last day": {inOctober(13), inOctober(13), inOctober(13), true, true},
-		"reached too late":        {inOctober(14), inOctober(13), none, false, false},
-		"not to be dated back":    {none, inOctober(13), none, false, false},
-		"blocked on every day":    {inOctober(12), none, inOctober(12), false, false},
+		"on the last day":         {casestest.InOctober(12), casestest.InOctober(13), casestest.InOctober(13), true, true},
+		"a day later":             {casestest.InOctober(12), casestest.InOctober(13), casestest.InOctober(14), false, true},
+		"no day is named":         {casestest.InOctober(12), casestest.InOctober(13), none, false, true},
+		"reached on the last day": {casestest.InOctober(13), casestest.InOctober(13), casestest.InOctober(13), true, true},
+		"reached too late":        {casestest.InOctober(14), casestest.InOctober(13), none, false, false},
+		"not to be dated back":    {none, casestest.InOctober(13), none, false, false},
+		"blocked on every day":    {casestest.InOctober(12), none, casestest.InOctober(12), false, false},
 	} {
 		var loaded Loaded
 		if c.happened != none {

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/slicex"
 )
@@ -57,11 +58,11 @@ func TestAChangedValueMustStillMeetTheRulesOfTheFiling(t *testing.T) {
 	raised := func(amount string, _ time.Time) bool { return amount == "900000" }
 	raisedWhen := func(isToday bool) func(*workplace) {
 		return filingBlocks("amount", func(amount string, now time.Time) bool {
-			return raised(amount, now) && (calendar.DateOf(now) == inOctober(15)) == isToday
+			return raised(amount, now) && (calendar.DateOf(now) == casestest.InOctober(15)) == isToday
 		})
 	}
 	rule := serviceRuleOf(t, func(w *workplace) (fields []string, _ error) {
-		check, err := w.service.CheckTaskForm(w.as(t, "li"), w.review().ID, []byte(`{"amount":900000}`), nil)
+		check, err := w.service.CheckTaskForm(w.As(t, "li"), w.Review().ID, []byte(`{"amount":900000}`), nil)
 		require.NoError(t, err)
 		for _, finding := range check.Findings {
 			fields = append(fields, finding.Field)
@@ -76,6 +77,6 @@ func TestAChangedValueMustStillMeetTheRulesOfTheFiling(t *testing.T) {
 	rule.gives(nil, "it breaks it only today", raisedWhen(true))
 	rule.gives(nil, "only on the day of the filing", raisedWhen(false))
 	rule.gives(nil, "the rule holds for that step alone", func(w *workplace) {
-		w.setIntake(func(intake *procedure.Intake) { intake.StepRules.Codes = []string{"limit"} })
+		w.SetIntake(func(intake *procedure.Intake) { intake.StepRules.Codes = []string{"limit"} })
 	})
 }

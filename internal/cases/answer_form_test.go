@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/slicex"
 )
@@ -16,9 +17,9 @@ import (
 func reviewAsks(editing procedure.Editing) func(*workplace) {
 	return func(w *workplace) {
 		editing.EditsForm = true
-		w.stage("review").Editing = editing
-		w.grant.Schema = []byte(`{"properties":{"amount":{},"phone":{},"note":{}}}`)
-		w.setIntake(func(intake *procedure.Intake) {
+		w.Stage("review").Editing = editing
+		w.Grant.Schema = []byte(`{"properties":{"amount":{},"phone":{},"note":{}}}`)
+		w.SetIntake(func(intake *procedure.Intake) {
 			intake.Corrections.Clerical = []string{"phone"}
 			intake.Check = func(_ context.Context, form []byte, _ procedure.Filer, _ time.Time,
 			) (procedure.Check, error) {
@@ -48,11 +49,11 @@ func TestWhichFormsAnAnswerMayBring(t *testing.T) {
 	sends := func(form string) workplaceRule[string] {
 		return serviceRuleOf(t, func(w *workplace) (string, error) {
 			loaded := w.load(t, "li")
-			action := loaded.answerAction(*w.review(), w.review().Options[0])
-			edited, err := w.service.checkAnswerForm(w.as(t, "li"), loaded, *w.review(), action, []byte(form))
+			action := loaded.answerAction(*w.Review(), w.Review().Options[0])
+			edited, err := w.service.checkAnswerForm(w.As(t, "li"), loaded, *w.Review(), action, []byte(form))
 			switch {
 			case err != nil:
-				return refusalCode(t, err), nil
+				return casestest.RefusalCode(t, err), nil
 			case edited.amended == nil:
 				return unchanged, nil
 			}
@@ -65,7 +66,7 @@ func TestWhichFormsAnAnswerMayBring(t *testing.T) {
 	asksNote, writesAmount := reviewAsks(procedure.Editing{Asks: note}), reviewAsks(procedure.Editing{Writes: amount})
 	decides := reviewAsks(procedure.Editing{Asks: note, Writes: amount, Decides: true})
 	amends := func(w *workplace) {
-		w.stage("review").Amends, w.service.Lists = &procedure.Amendment{}, waitingLists{}
+		w.Stage("review").Amends, w.service.Lists = &procedure.Amendment{}, waitingLists{}
 	}
 	blocked := procedure.AsError(blockedFilingError(procedure.Check{
 		Findings: []procedure.Finding{{Level: procedure.Block, Code: "amount.zero"}},
@@ -106,12 +107,12 @@ func TestAnAmendmentMustChangeSomething(t *testing.T) {
 	t.Parallel()
 	finds := func(form string) workplaceRule[[]string] {
 		return serviceRuleOf(t, func(w *workplace) ([]string, error) {
-			check, err := w.service.CheckTaskForm(w.as(t, "li"), w.review().ID, []byte(form), nil)
+			check, err := w.service.CheckTaskForm(w.As(t, "li"), w.Review().ID, []byte(form), nil)
 			require.NoError(t, err)
 			assert.Equal(t, len(check.Findings) == 0, check.OK)
 			return slicex.Map(check.Findings, func(f procedure.Finding) string { return f.Code }), nil
 		}, reviewAsks(procedure.Editing{Writes: []string{"amount"}}), func(w *workplace) {
-			w.stage("review").Amends, w.service.Lists = &procedure.Amendment{}, waitingLists{}
+			w.Stage("review").Amends, w.service.Lists = &procedure.Amendment{}, waitingLists{}
 		})
 	}
 
@@ -155,8 +156,8 @@ func TestWhenACaseHasReachedAStage(t *testing.T) {
 	rule.gives(noonOf(14), "another stage came before", func(s *sample) { s.task.Stage = "check" })
 	rule.gives(noonOf(14), "another subject", func(s *sample) { s.task.Subject = "申诉" })
 	rule.gives(noonOf(14), "another lane", func(s *sample) { s.task.Lane = "west" })
-	rule.gives(inOctober(9).End().Add(-time.Second), "the step before was dated back", func(s *sample) {
-		s.task.Reached = inOctober(9)
+	rule.gives(casestest.InOctober(9).End().Add(-time.Second), "the step before was dated back", func(s *sample) {
+		s.task.Reached = casestest.InOctober(9)
 	})
 }
 
@@ -172,16 +173,16 @@ func TestWhoSeesTheFormWithHisUnsentInput(t *testing.T) {
 	t.Parallel()
 	by := func(user string) workplaceRule[string] {
 		return serviceRuleOf(t, func(w *workplace) (string, error) {
-			typed, err := w.service.TypedForm(w.as(t, user), grantNumber, "review", []byte(`{"amount":0}`))
-			return refusalCode(t, err) + string(typed.Form), nil
+			typed, err := w.service.TypedForm(w.As(t, user), casestest.GrantNumber, "review", []byte(`{"amount":0}`))
+			return casestest.RefusalCode(t, err) + string(typed.Form), nil
 		}, reviewAsks(procedure.Editing{Writes: []string{"amount"}}))
 	}
 
 	by("li").gives(`{"amount":0,"phone":"5550100"}`, "the holder, unchecked")
-	by("zhao").gives(procedure.NotHolder(streetOffice()).Code, "not another post")
+	by("zhao").gives(procedure.NotHolder(casestest.StreetOffice()).Code, "not another post")
 	by("li").gives("task.not_open", "not after his answer", reviewIsDone)
 	by("li").gives("task.not_open", "not an added signer", reviewIsAdded)
-	by("li").gives("task.not_open", "not at another stage", func(w *workplace) { w.review().Stage = "decide" })
+	by("li").gives("task.not_open", "not at another stage", func(w *workplace) { w.Review().Stage = "decide" })
 	by("li").gives("form.unexpected", "not a helper", reviewIsHelpers)
 }
 
@@ -193,12 +194,12 @@ func TestWhatTheWorkflowLearnsOfAChangedForm(t *testing.T) {
 	}
 	sends := func(form string) workplaceRule[change] {
 		return serviceRuleOf(t, func(w *workplace) (change, error) {
-			edited, err := w.service.checkEditedForm(w.as(t, "li"), w.load(t, "li"), *w.review(), []byte(form))
+			edited, err := w.service.checkEditedForm(w.As(t, "li"), w.load(t, "li"), *w.Review(), []byte(form))
 			require.NoError(t, err)
 			assert.Equal(t, procedure.Emergency, edited.amended.Urgency)
 			return change{isClerical: edited.amended.Clerical, keptFrom: edited.amended.KeptFrom}, nil
 		}, reviewAsks(procedure.Editing{Writes: []string{"amount", "phone"}, Recomputes: true}), func(w *workplace) {
-			w.setIntake(func(intake *procedure.Intake) {
+			w.SetIntake(func(intake *procedure.Intake) {
 				intake.File = func(context.Context, []byte, procedure.Filer, time.Time,
 				) (procedure.Filing, string, error) {
 					return procedure.Filing{Urgency: procedure.Emergency, KeptFrom: "east"}, "", nil
@@ -212,7 +213,7 @@ func TestWhatTheWorkflowLearnsOfAChangedForm(t *testing.T) {
 	sends(`{"amount":200000,"phone":"5550199"}`).gives(change{isClerical: true}, "a new telephone does not")
 	sends(`{"amount":200000,"phone":"5550100"}`).gives(change{isClerical: true}, "nor does the same form")
 	lowered.gives(change{keptFrom: "east"}, "only a revision changes from whom the case is kept", func(w *workplace) {
-		w.stage("review").Options[0].Revises = true
+		w.Stage("review").Options[0].Revises = true
 	})
 }
 
@@ -221,7 +222,7 @@ func TestAFormIsCheckedInTheNameOfTheUnitThatFiledIt(t *testing.T) {
 	s := newSample()
 
 	filer := s.formFiler(*s.task)
-	s.happened = &procedure.Happened{Day: inOctober(13)}
+	s.happened = &procedure.Happened{Day: casestest.InOctober(13)}
 
 	assert.Equal(t, []string{"li", "bureau"}, []string{filer.Actor.User, filer.Actor.Unit})
 	assert.Zero(t, filer.Typed)
@@ -231,7 +232,7 @@ func TestAFormIsCheckedInTheNameOfTheUnitThatFiledIt(t *testing.T) {
 // intakeFinds replaces the checks of the intake.
 func intakeFinds(find func(amount string, who procedure.Filer, now time.Time) procedure.Findings) func(*workplace) {
 	return func(w *workplace) {
-		w.setIntake(func(intake *procedure.Intake) {
+		w.SetIntake(func(intake *procedure.Intake) {
 			intake.Check = func(_ context.Context, form []byte, who procedure.Filer, now time.Time,
 			) (procedure.Check, error) {
 				return procedure.Check{Findings: find(string(decodeFields(form)["amount"]), who, now)}, nil
@@ -244,19 +245,19 @@ func TestAHolderIsToldIfAnEarlierDayWouldLiftABlock(t *testing.T) {
 	t.Parallel()
 	blockedFrom := func(day int) func(*workplace) {
 		return intakeFinds(func(_ string, _ procedure.Filer, now time.Time) (found procedure.Findings) {
-			if !now.Before(inOctober(day).Start()) {
+			if !now.Before(casestest.InOctober(day).Start()) {
 				found.Block("too_late", "note", "已经过期")
 			}
 			return found
 		})
 	}
 	rule := serviceRuleOf(t, func(w *workplace) (string, error) {
-		check, err := w.service.CheckTaskForm(w.as(t, "li"), w.review().ID, w.form, nil)
+		check, err := w.service.CheckTaskForm(w.As(t, "li"), w.Review().ID, w.Form, nil)
 		require.NoError(t, err)
 		return check.Findings[0].Message, nil
 	}, reviewAsks(procedure.Editing{Asks: []string{"note"}}), blockedFrom(13))
 
 	rule.gives("已经过期。"+earlierDayHint, "the form was valid when the task opened")
 	rule.gives("已经过期", "it was not", blockedFrom(12))
-	rule.gives("已经过期", "the task has opened today", func(w *workplace) { w.review().OpenedAt = w.now })
+	rule.gives("已经过期", "the task has opened today", func(w *workplace) { w.Review().OpenedAt = w.Now })
 }

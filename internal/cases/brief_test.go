@@ -48,7 +48,7 @@ func TestAStoredDoubtGoesToThoseWhoCanActOnIt(t *testing.T) {
 func TestAFormShowsALimitedWarningOnlyWhereItsFieldCanBeWritten(t *testing.T) {
 	t.Parallel()
 	w := newWorkplace()
-	w.stage("review").Editing = procedure.Editing{EditsForm: true, Writes: []string{"phone"}}
+	w.Stage("review").Editing = procedure.Editing{EditsForm: true, Writes: []string{"phone"}}
 	var found procedure.Findings
 	found.Warn("limited", "amount", "read-only")
 	found.Warn("limited", "phone", "writable")
@@ -56,7 +56,7 @@ func TestAFormShowsALimitedWarningOnlyWhereItsFieldCanBeWritten(t *testing.T) {
 	found.Doubt("limited", "amount", "stored")
 	found.Block("limited", "amount", "blocking")
 
-	kept := dropOthersWarnings(found, w.grant, "review", procedure.WarnedStages{"limited": {"decide"}})
+	kept := dropOthersWarnings(found, w.Grant, "review", procedure.WarnedStages{"limited": {"decide"}})
 
 	require.Equal(t, []string{"writable", "not limited", "stored", "blocking"},
 		slicex.Map(kept, func(f procedure.Finding) string { return f.Message }))

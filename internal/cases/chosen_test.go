@@ -6,6 +6,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
+	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/procedure"
 )
 
@@ -17,20 +18,20 @@ func TestHowManyPeopleAnAnswerMayName(t *testing.T) {
 		further int
 		want    string
 	}{
-		{"an answer names nobody", nil, 0, accepted},
+		{"an answer names nobody", nil, 0, casestest.Accepted},
 		{"and takes nobody", nil, 1, "target.many"},
 		{"one for one person takes no second", &procedure.Addressee{People: 1}, 1, "target.many"},
-		{"one for two takes him", &procedure.Addressee{People: 2, Least: 2}, 1, accepted},
+		{"one for two takes him", &procedure.Addressee{People: 2, Least: 2}, 1, casestest.Accepted},
 		{"and needs him", &procedure.Addressee{People: 2, Least: 2}, 0, "target.few"},
 	} {
 		w := newWorkplace()
-		ctx, loaded := w.as(t, "li"), w.load(t, "li")
-		answer := loaded.answerAction(*w.review(), procedure.Option{Answer: procedure.Agree, To: test.to})
+		ctx, loaded := w.As(t, "li"), w.load(t, "li")
+		answer := loaded.answerAction(*w.Review(), procedure.Option{Answer: procedure.Agree, To: test.to})
 		more := slices.Repeat([]Target{{Unit: "street", User: "zhao"}}, test.further)
 
-		people, err := w.service.resolveExtraTargets(ctx, loaded, *w.review(), procedure.Command{}, answer, more)
+		people, err := w.service.resolveExtraTargets(ctx, loaded, *w.Review(), procedure.Command{}, answer, more)
 
-		assert.Equal(t, test.want, refusalCode(t, err), test.name)
+		assert.Equal(t, test.want, casestest.RefusalCode(t, err), test.name)
 		if err == nil {
 			assert.Len(t, people, test.further, test.name)
 		}
@@ -41,7 +42,7 @@ func TestWhichCommunitiesACaseConcerns(t *testing.T) {
 	t.Parallel()
 	formNames := func(codes ...string) func(*workplace) {
 		return func(w *workplace) {
-			w.setIntake(func(intake *procedure.Intake) { intake.Concerned = func([]byte) []string { return codes } })
+			w.SetIntake(func(intake *procedure.Intake) { intake.Concerned = func([]byte) []string { return codes } })
 		}
 	}
 	rule := serviceRuleOf(t, func(w *workplace) ([]string, error) {

@@ -16,13 +16,13 @@ func TestACallBackNeedsAPhoneNumberAndANumberNeedsACallBack(t *testing.T) {
 	}
 	noNumber := withForm(`{"phone":" "}`)
 	offersOnly := func(i int) func(*workplace) {
-		return func(w *workplace) { w.review().Options = w.review().Options[i : i+1] }
+		return func(w *workplace) { w.Review().Options = w.Review().Options[i : i+1] }
 	}
 	rule := serviceRuleOf(t, func(w *workplace) (blocked, error) {
 		found := blocked{}
-		return found, w.service.blockByContact(t.Context(), w.grant, *w.review(), found)
+		return found, w.service.blockByContact(t.Context(), w.Grant, *w.Review(), found)
 	}, definedAs("report", procedure.FieldPhone), func(w *workplace) {
-		w.review().Options = []procedure.Option{
+		w.Review().Options = []procedure.Option{
 			{Answer: "satisfied", Resident: "满意"},
 			{Answer: unreported},
 			{Answer: "verified", Resident: "已核实", Opinion: true},

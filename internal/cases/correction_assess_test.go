@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/slicex"
 )
@@ -77,7 +78,7 @@ func TestAPastDayIsNotCorrectedToADayAfterItsEntry(t *testing.T) {
 		{"an empty field is filled in", "", "2026-10-13", false},
 	} {
 		s := newSample()
-		s.stored, s.progress.Today = []procedure.Event{{At: noonOf(12)}}, inOctober(15)
+		s.stored, s.progress.Today = []procedure.Event{{At: noonOf(12)}}, casestest.InOctober(15)
 		s.was.form, s.is.form = []byte(`{"held":"`+test.was+`"}`), []byte(`{"held":"`+test.is+`"}`)
 
 		assert.Equal(t, test.isRefused, len(s.findDaysAfterEntry(s.entries[0])) == 1, test.name)

@@ -3,6 +3,7 @@ package cases
 import (
 	"testing"
 
+	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/procedure"
 )
 
@@ -21,7 +22,7 @@ func TestWhenTheSuperiorAlwaysConfirms(t *testing.T) {
 			s.stage.Options = []procedure.Option{{Answer: procedure.Publish, OffPlatform: true}}
 			backdatedReview(s)
 			s.task.Answer = procedure.Publish
-			s.slip.entry.task, s.slip.day = *s.task, &procedure.CorrectedDay{Is: inOctober(day)}
+			s.slip.entry.task, s.slip.day = *s.task, &procedure.CorrectedDay{Is: casestest.InOctober(day)}
 		}
 	}
 	confirms(nil, true).gives(true, "a notice has appeared earlier", noticeRedated(13))

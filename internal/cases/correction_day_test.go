@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 )
@@ -30,7 +31,7 @@ func TestOnlyAnotherDayCorrectsTheDayOfAnAnswer(t *testing.T) {
 // backdatedReview lets the review, which opened on the 12th, be entered on the 16th as done on the 14th.
 func backdatedReview(s *sample) {
 	officeAgreed(s)
-	s.task.HappenedOn, s.task.ClosedAt = inOctober(14), new(noonOf(16))
+	s.task.HappenedOn, s.task.ClosedAt = casestest.InOctober(14), new(noonOf(16))
 }
 
 // dayProposed adds an event of the 15th with a proposal about a task.
@@ -44,28 +45,37 @@ func dayProposed(t *testing.T, kind procedure.EventType, task string) func(*samp
 func TestToWhichDaysAnEarlierDayCanBeCorrected(t *testing.T) {
 	t.Parallel()
 	between := func(earliest, latest int) *CorrectableDay {
-		return &CorrectableDay{Is: inOctober(14), Earliest: inOctober(earliest), Latest: inOctober(latest)}
+		return &CorrectableDay{
+			Is:       casestest.InOctober(14),
+			Earliest: casestest.InOctober(earliest),
+			Latest:   casestest.InOctober(latest),
+		}
 	}
 	nextStepOn := func(day calendar.Date) func(*sample) {
 		return func(s *sample) {
 			headAgreed(s)
-			s.other.Reached, s.other.HappenedOn = inOctober(14), day
+			s.other.Reached, s.other.HappenedOn = casestest.InOctober(14), day
 		}
 	}
-	followed := nextStepOn(inOctober(15))
+	followed := nextStepOn(casestest.InOctober(15))
 	rule := ruleOf(t, func(s *sample) *CorrectableDay { return s.correctableDay(*s.task) }, backdatedReview)
 
 	rule.gives(between(12, 16), "from the opening of the task to the entry")
 	rule.gives(nil, "the answer has named no day", func(s *sample) { s.task.HappenedOn = calendar.Date{} })
-	rule.gives(between(9, 16), "from the previous step", func(s *sample) { s.task.Reached = inOctober(9) })
+	rule.gives(between(9, 16), "from the previous step", func(s *sample) { s.task.Reached = casestest.InOctober(9) })
 	rule.gives(between(12, 15), "to its proposal", dayProposed(t, procedure.CorrectionProposed, "review"))
 	rule.gives(between(12, 16), "not to that of another task", dayProposed(t, procedure.CorrectionProposed, "decide"))
 	rule.gives(between(12, 16), "nor to a reminder", dayProposed(t, procedure.TaskReminded, "review"))
 	rule.gives(between(12, 15), "to the next step", followed)
-	rule.gives(between(12, 16), "which came after the entry", nextStepOn(inOctober(17)))
+	rule.gives(between(12, 16), "which came after the entry", nextStepOn(casestest.InOctober(17)))
 	rule.gives(between(12, 16), "which has named no day", nextStepOn(calendar.Date{}))
 	rule.gives(between(12, 16), "not to a step before it", followed, func(s *sample) { s.other.Seq = 1 })
-	rule.gives(between(12, 16), "nor to one beside it", followed, func(s *sample) { s.other.Reached = inOctober(12) })
+	rule.gives(
+		between(12, 16),
+		"nor to one beside it",
+		followed,
+		func(s *sample) { s.other.Reached = casestest.InOctober(12) },
+	)
 }
 
 func TestACorrectedDayStaysWithinItsBounds(t *testing.T) {
@@ -90,21 +100,21 @@ func TestACorrectedDayStaysWithinItsBounds(t *testing.T) {
 	}
 
 	_, err := casePast{}.correctDay(record.Task{}, "2026-10-12")
-	assert.Equal(t, "correction.not_entered", refusalCode(t, err), "a day that was never entered")
+	assert.Equal(t, "correction.not_entered", casestest.RefusalCode(t, err), "a day that was never entered")
 }
 
 func TestWhetherAnAnswerIsLateOnItsCorrectedDay(t *testing.T) {
 	t.Parallel()
 	dueAt := func(due time.Time) func(*sample) { return func(s *sample) { s.task.Due = &due } }
-	missedThe14th := func(s *sample) { s.task.Missed = &record.Missed{Due: inOctober(14).End()} }
+	missedThe14th := func(s *sample) { s.task.Missed = &record.Missed{Due: casestest.InOctober(14).End()} }
 	rule := ruleOf(t, func(s *sample) bool {
 		day, err := s.correctDay(*s.task, "2026-10-15")
 		require.NoError(t, err)
 		return day.Late
-	}, backdatedReview, dueAt(inOctober(15).End()))
+	}, backdatedReview, dueAt(casestest.InOctober(15).End()))
 
 	rule.gives(false, "on the last day")
-	rule.gives(true, "a day after it", dueAt(inOctober(14).End()))
+	rule.gives(true, "a day after it", dueAt(casestest.InOctober(14).End()))
 	rule.gives(false, "without a deadline", func(s *sample) { s.task.Due = nil })
 	rule.gives(true, "an extension excuses no late answer", missedThe14th, func(s *sample) { s.task.Late = true })
 	rule.gives(false, "a timely answer keeps its extension", missedThe14th)
@@ -138,18 +148,18 @@ func TestTheSuperiorIsToldOfACorrectedDayThatMakesAnAnswerTimely(t *testing.T) {
 	}{
 		"it becomes timely":     {typed: "2026-10-13", copies: 1},
 		"it stays late":         {typed: "2026-10-15"},
-		"he confirms it anyway": {typed: "2026-10-13", confirmers: []procedure.Confirmer{{Holder: streetHead()}}},
+		"he confirms it anyway": {typed: "2026-10-13", confirmers: []procedure.Confirmer{{Holder: casestest.StreetHead()}}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w, s := newWorkplace(), newSample()
 			backdatedReview(s)
-			s.task.Late, s.task.Due = true, new(inOctober(13).End())
+			s.task.Late, s.task.Due = true, new(casestest.InOctober(13).End())
 			day, err := s.correctDay(*s.task, c.typed)
 			require.NoError(t, err)
 
 			a := assessment{Service: w.service}
-			a.Case, a.Proc = w.kase, w.grant
-			a.by = procedure.Actor{User: "li", Unit: w.review().Holder.Unit, Role: w.review().Holder.Role}
+			a.Case, a.Proc = w.Case, w.Grant
+			a.by = procedure.Actor{User: "li", Unit: w.Review().Holder.Unit, Role: w.Review().Holder.Role}
 			a.slips = []slip{{day: day, entry: entry{task: *s.task}}}
 			a.Confirmers = c.confirmers
 

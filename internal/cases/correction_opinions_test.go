@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"testing"
 
+	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/procedure"
 )
 
@@ -24,7 +25,7 @@ func TestWhichCorrectionsOfAnOpinionAreAccepted(t *testing.T) {
 	text, file := RightOpinion{Task: "review", Text: "原则同意"}, RightOpinion{Task: "review", WrongFiles: []string{"scan"}}
 	rule := correct(text)
 	rule.gives("1 slip", "another text", written)
-	rule.gives("1 slip", "the answer has only a day", func(s *sample) { s.task.HappenedOn = inOctober(13) })
+	rule.gives("1 slip", "the answer has only a day", func(s *sample) { s.task.HappenedOn = casestest.InOctober(13) })
 	rule.gives("correction.not_entered", "it has nothing")
 	rule.gives("correction.not_entered", "it was taken back", written, taskReopened)
 	rule.gives("correction.not_entered", "it is a resident's", written, func(s *sample) {
@@ -60,7 +61,7 @@ func TestTheTitleOfAnOpinionNamesWhatCanBeCorrected(t *testing.T) {
 	t.Parallel()
 	withOpinion := func(s *sample) { s.slip.entry.Note = "属实" }
 	withFile := func(s *sample) { s.slip.entry.Files = []string{"a"} }
-	withDay := func(s *sample) { s.slip.entry.task.HappenedOn = inOctober(13) }
+	withDay := func(s *sample) { s.slip.entry.task.HappenedOn = casestest.InOctober(13) }
 	rule := ruleOf(t, func(s *sample) string { return s.slip.entry.opinionTitle() })
 
 	rule.gives("发起的意见", "an opinion", withOpinion)

@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
@@ -23,8 +24,8 @@ import (
 // newCorrector returns a workplace whose intake refuses more than 10,000 元, and in which sun has a superior.
 func newCorrector() *workplace {
 	w := newWorkplace()
-	w.grant.Amounts = []string{"amount"}
-	w.appoint("qian", "bureau", procedure.DepartmentHead)
+	w.Grant.Amounts = []string{"amount"}
+	w.Appoint("qian", "bureau", procedure.DepartmentHead)
 
 	amountOf := func(form []byte) (int, error) {
 		var fields struct{ Amount int }
@@ -32,7 +33,7 @@ func newCorrector() *workplace {
 		return fields.Amount, err
 	}
 
-	w.setIntake(func(intake *procedure.Intake) {
+	w.SetIntake(func(intake *procedure.Intake) {
 		intake.Corrections.Clerical = []string{"phone"}
 		intake.Check = func(_ context.Context, form []byte, _ procedure.Filer, _ time.Time) (procedure.Check, error) {
 			amount, err := amountOf(form)
@@ -65,24 +66,24 @@ func rightAmount() CorrectionRequest { return correctionOf(`{"amount":300000}`) 
 // correct sends a correction, and returns the command that is stored for it.
 func (w *workplace) correct(t *testing.T, user string, request CorrectionRequest) (record.Command, error) {
 	t.Helper()
-	_, err := w.service.Correct(w.as(t, user), idempotency.Call{User: user, Key: "key"}, grantNumber, request)
-	return w.stored["key"], err
+	_, err := w.service.Correct(w.As(t, user), idempotency.Call{User: user, Key: "key"}, casestest.GrantNumber, request)
+	return w.Stored["key"], err
 }
 
 // follows declares what follows from a correction of the amount.
 func (w *workplace) follows(consequence procedure.Consequence, section ...string) {
 	consequence.Fields = []string{"amount"}
-	w.setIntake(func(intake *procedure.Intake) {
+	w.SetIntake(func(intake *procedure.Intake) {
 		intake.Corrections.Consequences = []procedure.Consequence{consequence}
 		intake.Corrections.Sections = [][]string{section}
 	})
 }
 
-func reviewed(w *workplace) { w.agreed(w.review(), "li") }
+func reviewed(w *workplace) { w.Agreed(w.Review(), "li") }
 
 func decided(w *workplace) {
 	reviewed(w)
-	w.agreed(w.open("decide", streetHead()), "zhao")
+	w.Agreed(w.Open("decide", casestest.StreetHead()), "zhao")
 }
 
 func confirmersOf(command record.Command) []procedure.Holder {
@@ -93,12 +94,12 @@ func confirmersOf(command record.Command) []procedure.Holder {
 
 func TestWhoConfirmsTheCorrectionOfAnAmount(t *testing.T) {
 	t.Parallel()
-	office := streetOffice()
-	head := streetHead()
+	office := casestest.StreetOffice()
+	head := casestest.StreetHead()
 	superior := bureauHead()
 	dueIn := func(w *workplace, left time.Duration) {
-		w.deadlines = []record.Deadline{{Deadline: calendar.Deadline{Due: w.now.Add(left)}}}
-		w.effects.Moved = []string{"审核"}
+		w.Deadlines = []record.Deadline{{Deadline: calendar.Deadline{Due: w.Now.Add(left)}}}
+		w.Effects.Moved = []string{"审核"}
 	}
 
 	for _, test := range []struct {
@@ -112,7 +113,7 @@ func TestWhoConfirmsTheCorrectionOfAnAmount(t *testing.T) {
 		{
 			name: "so does a post that had to check it",
 			change: func(w *workplace) {
-				w.stage("review").Reviews = []string{"amount"}
+				w.Stage("review").Reviews = []string{"amount"}
 				decided(w)
 			},
 			want: []procedure.Holder{office, head},
@@ -120,9 +121,9 @@ func TestWhoConfirmsTheCorrectionOfAnAmount(t *testing.T) {
 		{
 			name: "the head confirms for those who signed jointly with him",
 			change: func(w *workplace) {
-				ofHead := w.cosign()
+				ofHead := w.Cosign()
 				reviewed(w)
-				w.agreed(ofHead, "zhao")
+				w.Agreed(ofHead, "zhao")
 			},
 			want: []procedure.Holder{head},
 		},
@@ -130,14 +131,14 @@ func TestWhoConfirmsTheCorrectionOfAnAmount(t *testing.T) {
 			name: "in a completed case the superior confirms beside the last approver",
 			change: func(w *workplace) {
 				decided(w)
-				w.kase.State = procedure.Completed
+				w.Case.State = procedure.Completed
 			},
 			want: []procedure.Holder{head, superior},
 		},
 		{
 			name: "the superior confirms if a post has relied on it without approving it",
 			change: func(w *workplace) {
-				w.stage("review").Reviews = []string{"phone"}
+				w.Stage("review").Reviews = []string{"phone"}
 				reviewed(w)
 			},
 			want: []procedure.Holder{superior},
@@ -153,7 +154,7 @@ func TestWhoConfirmsTheCorrectionOfAnAmount(t *testing.T) {
 			name: "a post whose open task it removes confirms",
 			change: func(w *workplace) {
 				w.follows(procedure.Consequence{Rework: &procedure.Rework{}}, "review")
-				w.effects.Removed = []string{w.review().ID}
+				w.Effects.Removed = []string{w.Review().ID}
 			},
 			want: []procedure.Holder{office},
 		},
@@ -174,7 +175,7 @@ func TestWhoConfirmsTheCorrectionOfAnAmount(t *testing.T) {
 			name: "he does not if its clock has stopped",
 			change: func(w *workplace) {
 				dueIn(w, 0)
-				w.deadlines[0].Stopped = &w.now
+				w.Deadlines[0].Stopped = &w.Now
 			},
 			want: nil,
 		},
@@ -182,7 +183,7 @@ func TestWhoConfirmsTheCorrectionOfAnAmount(t *testing.T) {
 			name: "he does if its effects cannot be found",
 			change: func(w *workplace) {
 				w.follows(procedure.Consequence{Rework: &procedure.Rework{}}, "review")
-				w.simulationError = errors.New("the history cannot be replayed")
+				w.SimulationError = errors.New("the history cannot be replayed")
 			},
 			want: []procedure.Holder{superior},
 		},
@@ -213,13 +214,13 @@ func TestACorrectionThatTakesEffectBringsTheNewFormTitleAndFacts(t *testing.T) {
 	assert.JSONEq(t, right, string(command.Amended.Facts))
 	assert.Equal(t, "补助 3000 元", command.Amended.Title)
 	assert.Equal(t, []string{"amount"}, command.Correction.Fields)
-	assert.Equal(t, w.kase.Seq, command.Correction.Base)
+	assert.Equal(t, w.Case.Seq, command.Correction.Base)
 }
 
 func TestAClericalSlipNeedsNoConfirmation(t *testing.T) {
 	t.Parallel()
 	w := newCorrector()
-	w.kase.Title = "补助"
+	w.Case.Title = "补助"
 	decided(w)
 
 	command, err := w.correct(t, "sun", correctionOf(`{"phone":"5550199"}`))
@@ -228,7 +229,7 @@ func TestAClericalSlipNeedsNoConfirmation(t *testing.T) {
 	assert.Empty(t, confirmersOf(command))
 	assert.Empty(t, command.Correction.Copies)
 	assert.False(t, command.Correction.Monetary)
-	assert.Equal(t, w.kase.Title, command.Amended.Title)
+	assert.Equal(t, w.Case.Title, command.Amended.Title)
 }
 
 func TestAnApproverWhoDoesNotConfirmGetsACopy(t *testing.T) {
@@ -240,7 +241,7 @@ func TestAnApproverWhoDoesNotConfirmGetsACopy(t *testing.T) {
 
 	require.NoError(t, err)
 	require.Len(t, command.Correction.Copies, 1)
-	assert.Equal(t, streetOffice(), command.Correction.Copies[0].To)
+	assert.Equal(t, casestest.StreetOffice(), command.Correction.Copies[0].To)
 }
 
 func TestWhichCorrectionsAreRefused(t *testing.T) {
@@ -250,18 +251,18 @@ func TestWhichCorrectionsAreRefused(t *testing.T) {
 		once := func(procedure.Progress) bool { return isReached }
 		final := procedure.Final{Trigger: procedure.Trigger{Fields: []string{"amount"}, Once: once}}
 		return func(w *workplace) {
-			w.setIntake(func(intake *procedure.Intake) { intake.Corrections.Finals = []procedure.Final{final} })
+			w.SetIntake(func(intake *procedure.Intake) { intake.Corrections.Finals = []procedure.Final{final} })
 		}
 	}
 
 	needsPaper := func(w *workplace) {
 		w.follows(procedure.Consequence{Evidence: "批文"})
-		w.files = []record.Attachment{{ID: "paper", By: "sun"}}
+		w.Files = []record.Attachment{{ID: "paper", By: "sun"}}
 	}
 
 	withPaper := rightAmount()
 	withPaper.Files = []string{"paper"}
-	anotherWaits := func(w *workplace) { w.kase.Correction = &procedure.PendingCorrection{Seq: 1, By: w.kase.Filer()} }
+	anotherWaits := func(w *workplace) { w.Case.Correction = &procedure.PendingCorrection{Seq: 1, By: w.Case.Filer()} }
 	for _, test := range []struct {
 		name    string
 		user    string
@@ -288,9 +289,9 @@ func TestWhichCorrectionsAreRefused(t *testing.T) {
 			user:    "wang",
 			request: rightAmount(),
 			change: func(w *workplace) {
-				w.appoint("wang", "bureau", procedure.DepartmentClerk)
+				w.Appoint("wang", "bureau", procedure.DepartmentClerk)
 			},
-			want: accepted,
+			want: casestest.Accepted,
 		},
 		{
 			name:    "the same value is no correction",
@@ -318,7 +319,7 @@ func TestWhichCorrectionsAreRefused(t *testing.T) {
 			user:    "sun",
 			request: rightAmount(),
 			change:  finalOnce(false),
-			want:    accepted,
+			want:    casestest.Accepted,
 		},
 		{
 			name:    "it is refused afterwards",
@@ -332,7 +333,7 @@ func TestWhichCorrectionsAreRefused(t *testing.T) {
 			user:    "sun",
 			request: correctionOf(`{"phone":"5550199"}`),
 			change:  finalOnce(true),
-			want:    accepted,
+			want:    casestest.Accepted,
 		},
 		{
 			name:    "it needs the paper that the procedure asks for",
@@ -341,7 +342,7 @@ func TestWhichCorrectionsAreRefused(t *testing.T) {
 			change:  needsPaper,
 			want:    "attachment.required",
 		},
-		{name: "it passes with that paper", user: "sun", request: withPaper, change: needsPaper, want: accepted},
+		{name: "it passes with that paper", user: "sun", request: withPaper, change: needsPaper, want: casestest.Accepted},
 		{
 			name:    "a case has one pending correction at most",
 			user:    "sun",
@@ -357,7 +358,7 @@ func TestWhichCorrectionsAreRefused(t *testing.T) {
 			user:    "sun",
 			request: rightAmount(),
 			change:  anotherWaits,
-			want:    accepted,
+			want:    casestest.Accepted,
 		},
 		{
 			name:    "only an election has ballots to count again",
@@ -373,8 +374,8 @@ func TestWhichCorrectionsAreRefused(t *testing.T) {
 
 			_, err := w.correct(t, test.user, test.request)
 
-			assert.Equal(t, test.want, refusalCode(t, err))
-			assert.Equal(t, test.want == accepted, len(w.stored) > 0, "a refused correction stores nothing")
+			assert.Equal(t, test.want, casestest.RefusalCode(t, err))
+			assert.Equal(t, test.want == casestest.Accepted, len(w.Stored) > 0, "a refused correction stores nothing")
 		})
 	}
 }
@@ -385,7 +386,7 @@ func TestACaseGoesBackOnlyWithinASection(t *testing.T) {
 	deciding := func(section ...string) *workplace {
 		w := newCorrector()
 		reviewed(w)
-		w.open("decide", streetHead())
+		w.Open("decide", casestest.StreetHead())
 		w.follows(again, section...)
 		return w
 	}
@@ -395,21 +396,21 @@ func TestACaseGoesBackOnlyWithinASection(t *testing.T) {
 
 		require.NoError(t, err)
 		assert.Equal(t, again.Rework, command.Correction.Rework)
-		assert.NotContains(t, confirmersOf(command), streetOffice())
+		assert.NotContains(t, confirmersOf(command), casestest.StreetOffice())
 	})
 	t.Run("a stage before the open section is not", func(t *testing.T) {
 		_, err := deciding("decide").correct(t, "sun", rightAmount())
 
-		assert.Equal(t, "correction.final", refusalCode(t, err))
+		assert.Equal(t, "correction.final", casestest.RefusalCode(t, err))
 	})
 	t.Run("a case that has left the section does not go back", func(t *testing.T) {
 		_, err := deciding("review").correct(t, "sun", rightAmount())
 
-		assert.Equal(t, "correction.final", refusalCode(t, err))
+		assert.Equal(t, "correction.final", casestest.RefusalCode(t, err))
 	})
 	t.Run("a closed case keeps its result, and notes that it might have been another", func(t *testing.T) {
 		w := deciding("review", "decide")
-		w.kase.State = procedure.Completed
+		w.Case.State = procedure.Completed
 
 		command, err := w.correct(t, "sun", rightAmount())
 
@@ -427,18 +428,18 @@ func TestWhoConfirmsTheCorrectionOfAnOpinion(t *testing.T) {
 		want   []procedure.Holder
 	}{
 		{"nobody does while nobody has answered after it", reviewed, nil},
-		{"the head does once he has decided on it", decided, []procedure.Holder{streetHead()}},
+		{"the head does once he has decided on it", decided, []procedure.Holder{casestest.StreetHead()}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			w := newCorrector()
 			c.change(w)
-			opinion := RightOpinion{Task: w.review().ID, Text: "情况基本属实"}
+			opinion := RightOpinion{Task: w.Review().ID, Text: "情况基本属实"}
 
 			command, err := w.correct(t, "li", CorrectionRequest{Opinions: []RightOpinion{opinion}, Reason: "漏了字"})
 
 			require.NoError(t, err)
 			assert.ElementsMatch(t, c.want, confirmersOf(command))
-			assert.Equal(t, map[int64]string{w.review().Seq: opinion.Text}, command.Opinions)
+			assert.Equal(t, map[int64]string{w.Review().Seq: opinion.Text}, command.Opinions)
 			assert.Empty(t, command.Correction.Fields)
 		})
 	}

@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/slicex"
 )
@@ -15,14 +16,14 @@ import (
 // correctionBy returns the assessment of a correction that a user proposes in his first post.
 func (w *workplace) correctionBy(t *testing.T, user string) *assessment {
 	t.Helper()
-	loaded, err := w.service.LoadCurrent(w.as(t, user), grantNumber)
+	loaded, err := w.service.LoadCurrent(w.As(t, user), casestest.GrantNumber)
 	require.NoError(t, err)
 	return &assessment{Service: w.service, casePast: casePast{Loaded: loaded}, impact: impact{by: loaded.Who.Actor()}}
 }
 
 func TestOnePersonConfirmsACorrectionOnce(t *testing.T) {
 	t.Parallel()
-	office, head := streetOffice(), streetHead()
+	office, head := casestest.StreetOffice(), casestest.StreetHead()
 	for _, test := range []struct {
 		name         string
 		change       func(*workplace)
@@ -37,37 +38,37 @@ func TestOnePersonConfirmsACorrectionOnce(t *testing.T) {
 		{
 			name: "somebody who holds both alone confirms once",
 			change: func(w *workplace) {
-				w.dismiss("zhao")
-				w.appoint("li", head.Unit, head.Role)
+				w.Dismiss("zhao")
+				w.Appoint("li", head.Unit, head.Role)
 			},
 			want: []procedure.Holder{office},
 		},
 		{
 			name: "a head who is also in the office confirms for both",
 			change: func(w *workplace) {
-				w.appoint("zhao", office.Unit, office.Role)
+				w.Appoint("zhao", office.Unit, office.Role)
 			},
 			want: []procedure.Holder{head},
 		},
 		{
 			name: "posts that share only one of their people both confirm",
 			change: func(w *workplace) {
-				w.appoint("wang", office.Unit, office.Role)
-				w.appoint("wang", head.Unit, head.Role)
+				w.Appoint("wang", office.Unit, office.Role)
+				w.Appoint("wang", head.Unit, head.Role)
 			},
 			want: []procedure.Holder{office, head},
 		},
 		{
 			name:         "the head confirms for a vacant office too",
-			change:       func(w *workplace) { w.dismiss("li") },
+			change:       func(w *workplace) { w.Dismiss("li") },
 			want:         []procedure.Holder{head},
 			isSubstitute: true,
 		},
 		{
 			name: "he does so if the corrector alone holds the office",
 			change: func(w *workplace) {
-				w.dismiss("li")
-				w.appoint("sun", office.Unit, office.Role)
+				w.Dismiss("li")
+				w.Appoint("sun", office.Unit, office.Role)
 			},
 			want:         []procedure.Holder{head},
 			isSubstitute: true,
@@ -107,13 +108,13 @@ func TestTheSuperiorOfACorrectorIsTheNearestWhoCanConfirm(t *testing.T) {
 			name:      "the street's head confirms for its office",
 			corrector: "li",
 			change:    func(*workplace) {},
-			want:      streetHead(),
+			want:      casestest.StreetHead(),
 		},
 		{
 			name:      "a department's head confirms for its clerk",
 			corrector: "sun",
 			change: func(w *workplace) {
-				w.appoint("qian", "bureau", procedure.DepartmentHead)
+				w.Appoint("qian", "bureau", procedure.DepartmentHead)
 			},
 			want: procedure.Holder{Unit: "bureau", Role: procedure.DepartmentHead},
 		},
@@ -122,8 +123,8 @@ func TestTheSuperiorOfACorrectorIsTheNearestWhoCanConfirm(t *testing.T) {
 			name:      "a corrector who is also the only head does not confirm",
 			corrector: "li",
 			change: func(w *workplace) {
-				w.dismiss("zhao")
-				w.appoint("li", "street", procedure.StreetHead)
+				w.Dismiss("zhao")
+				w.Appoint("li", "street", procedure.StreetHead)
 			},
 			want: government,
 		},
@@ -131,14 +132,14 @@ func TestTheSuperiorOfACorrectorIsTheNearestWhoCanConfirm(t *testing.T) {
 			name:      "without anybody above, the task waits for an appointment",
 			corrector: "zhao",
 			change: func(w *workplace) {
-				w.dismiss("feng")
+				w.Dismiss("feng")
 			},
 			want: procedure.NoPost("district", procedure.GovernmentOffice),
 		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			w := newWorkplace()
-			w.appoint("feng", government.Unit, government.Role)
+			w.Appoint("feng", government.Unit, government.Role)
 			c.change(w)
 
 			superior, err := w.correctionBy(t, c.corrector).findSuperior(t.Context(), "review")
@@ -162,28 +163,28 @@ func TestWhoConfirmsThatACorrectionRemovesHisTask(t *testing.T) {
 		{
 			name:      "an added signer does not",
 			corrector: "sun",
-			change:    func(w *workplace) { w.review().Added = "before" },
+			change:    func(w *workplace) { w.Review().Added = "before" },
 			confirms:  false,
 		},
 		{
 			name:      "a post for which nobody waits does not",
 			corrector: "sun",
 			change: func(w *workplace) {
-				w.stage("review").Optional = true
+				w.Stage("review").Optional = true
 			},
 			confirms: false,
 		},
 		{
 			name:      "another system does not",
 			corrector: "sun",
-			change:    func(w *workplace) { w.review().Holder.Role = procedure.Service },
+			change:    func(w *workplace) { w.Review().Holder.Role = procedure.Service },
 			confirms:  false,
 		},
 		{
 			name:      "a post that no unit has does not",
 			corrector: "sun",
 			change: func(w *workplace) {
-				w.review().Holder = procedure.NoPost("district", procedure.StreetOffice)
+				w.Review().Holder = procedure.NoPost("district", procedure.StreetOffice)
 			},
 			confirms: false,
 		},
@@ -192,12 +193,12 @@ func TestWhoConfirmsThatACorrectionRemovesHisTask(t *testing.T) {
 			w := newWorkplace()
 			c.change(w)
 
-			confirmers, err := w.correctionBy(t, c.corrector).findHoldersOfRemoved(t.Context(), []string{w.review().ID})
+			confirmers, err := w.correctionBy(t, c.corrector).findHoldersOfRemoved(t.Context(), []string{w.Review().ID})
 
 			require.NoError(t, err)
 			require.Equal(t, c.confirms, len(confirmers) == 1)
 			if c.confirms {
-				assert.Equal(t, streetOffice(), confirmers[0].Holder)
+				assert.Equal(t, casestest.StreetOffice(), confirmers[0].Holder)
 			}
 		})
 	}

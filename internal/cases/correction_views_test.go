@@ -53,7 +53,7 @@ func TestThePreviewOfACorrectionListsWhatIsWrittenAnew(t *testing.T) {
 	loaded.stages = []record.Stage{{Stage: "review", Title: "初审"}, {Stage: "check", Title: "核查"}}
 	warning := procedure.Finding{Level: procedure.Warn, Code: "high"}
 	assessed := impact{
-		form:           w.form,
+		form:           w.Form,
 		opinionChanges: []procedure.ChangedValue{{Title: "意见"}},
 		steps:          []string{"重新公示"},
 		evidence:       "会议纪要",

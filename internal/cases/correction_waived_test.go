@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/slicex"
 )
@@ -35,9 +36,9 @@ func TestWhoConfirmsInAClosedCase(t *testing.T) {
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			w := newCorrector()
-			w.setIntake(func(intake *procedure.Intake) { intake.Corrections.Informative = test.informative })
+			w.SetIntake(func(intake *procedure.Intake) { intake.Corrections.Informative = test.informative })
 			decided(w)
-			w.kase.State = procedure.Completed
+			w.Case.State = procedure.Completed
 
 			command, err := w.correct(t, "sun", correctionOf(test.values))
 
@@ -63,6 +64,6 @@ func TestTheApproverOfAnAmountConfirmsWithinTheDefaultPeriod(t *testing.T) {
 	command, err := w.correct(t, "sun", rightAmount())
 
 	require.NoError(t, err)
-	assert.Equal(t, []procedure.Holder{streetHead()}, confirmersOf(command))
+	assert.Equal(t, []procedure.Holder{casestest.StreetHead()}, confirmersOf(command))
 	assert.Equal(t, 10, command.Correction.ConfirmWithin)
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
@@ -21,31 +22,31 @@ func threeWorkdays(t *testing.T) record.Deadline {
 	rule := calendar.Rule{Period: calendar.Period{N: 3, Unit: calendar.Workday}}
 	deadline, err := calendar.Official().Deadline(noonOf(12), rule, nil)
 	require.NoError(t, err)
-	require.Equal(t, inOctober(15), deadline.Day)
+	require.Equal(t, casestest.InOctober(15), deadline.Day)
 	return record.Deadline{Clock: "review", State: "running", Deadline: deadline}
 }
 
 func TestADeadlineIsShownFirmOnceItsHolidaysAreKnown(t *testing.T) {
 	t.Parallel()
 	lastDayIs := func(day calendar.Date) func(*workplace) {
-		return func(w *workplace) { w.deadlines[0].Deadline.Day = day }
+		return func(w *workplace) { w.Deadlines[0].Deadline.Day = day }
 	}
-	hasNoPeriod := func(w *workplace) { w.deadlines[0].Deadline.Rule.Period.N = 0 }
+	hasNoPeriod := func(w *workplace) { w.Deadlines[0].Deadline.Rule.Period.N = 0 }
 	rule := serviceRuleOf(t, func(w *workplace) (bool, error) {
-		stored := w.deadlines[0].Deadline.Day
-		shown, err := w.service.Deadlines(t.Context(), grantNumber)
+		stored := w.Deadlines[0].Deadline.Day
+		shown, err := w.service.Deadlines(t.Context(), casestest.GrantNumber)
 		require.NoError(t, err)
 		assert.Equal(t, stored, shown[0].Deadline.Day, "the last day never moves")
 		return !shown[0].Deadline.Provisional, nil
 	}, func(w *workplace) {
-		w.deadlines = []record.Deadline{threeWorkdays(t)}
-		w.deadlines[0].Deadline.Provisional = true
+		w.Deadlines = []record.Deadline{threeWorkdays(t)}
+		w.Deadlines[0].Deadline.Provisional = true
 	})
 
 	rule.gives(true, "the holidays confirm the day")
-	rule.gives(false, "they would move it", lastDayIs(inOctober(16)))
-	rule.gives(false, "the clock has stopped", func(w *workplace) { w.deadlines[0].State = "stopped" })
-	rule.gives(true, "a fixed day in a known year", hasNoPeriod, lastDayIs(inOctober(16)))
+	rule.gives(false, "they would move it", lastDayIs(casestest.InOctober(16)))
+	rule.gives(false, "the clock has stopped", func(w *workplace) { w.Deadlines[0].State = "stopped" })
+	rule.gives(true, "a fixed day in a known year", hasNoPeriod, lastDayIs(casestest.InOctober(16)))
 	rule.gives(false, "a fixed day in an unknown year", hasNoPeriod,
 		lastDayIs(calendar.Date{Year: 2060, Month: 3, Day: 1}))
 }
@@ -53,35 +54,35 @@ func TestADeadlineIsShownFirmOnceItsHolidaysAreKnown(t *testing.T) {
 func TestAPausedDeadlineIsShownWithItsPause(t *testing.T) {
 	t.Parallel()
 	rule := serviceRuleOf(t, func(w *workplace) (bool, error) {
-		shown, err := w.service.Deadlines(t.Context(), grantNumber)
+		shown, err := w.service.Deadlines(t.Context(), casestest.GrantNumber)
 		return err == nil && shown[0].Deadline.Open, err
 	}, func(w *workplace) {
 		paused := threeWorkdays(t)
 		paused.State, paused.Deadline.Pauses = "paused", []calendar.Pause{{From: noonOf(14)}}
-		w.deadlines = []record.Deadline{paused}
+		w.Deadlines = []record.Deadline{paused}
 	})
 
 	rule.gives(true, "a paused period has no last day yet")
-	rule.gives(false, "a clock that has stopped", func(w *workplace) { w.deadlines[0].State = "stopped" })
-	rule.gives(false, "one that never began", func(w *workplace) { w.deadlines[0].Deadline.Anchor = time.Time{} })
-	rule.gives(false, "a fixed day", func(w *workplace) { w.deadlines[0].Deadline.Rule.Period.N = 0 })
+	rule.gives(false, "a clock that has stopped", func(w *workplace) { w.Deadlines[0].State = "stopped" })
+	rule.gives(false, "one that never began", func(w *workplace) { w.Deadlines[0].Deadline.Anchor = time.Time{} })
+	rule.gives(false, "a fixed day", func(w *workplace) { w.Deadlines[0].Deadline.Rule.Period.N = 0 })
 }
 
 func TestOnlyARunningClockShowsTheTimeLeft(t *testing.T) {
 	t.Parallel()
 	rule := serviceRuleOf(t, func(w *workplace) (*procedure.TimeLeft, error) {
-		return w.service.deadlineView(w.deadlines[0], calendar.Official()).Left, nil
-	}, func(w *workplace) { w.deadlines = []record.Deadline{threeWorkdays(t)} })
+		return w.service.deadlineView(w.Deadlines[0], calendar.Official()).Left, nil
+	}, func(w *workplace) { w.Deadlines = []record.Deadline{threeWorkdays(t)} })
 
 	rule.gives(&procedure.TimeLeft{Text: "今天到期", Tone: procedure.ToneYellow}, "on its last day")
-	rule.gives(nil, "it has stopped", func(w *workplace) { w.deadlines[0].State = "stopped" })
-	rule.gives(nil, "its end is open", func(w *workplace) { w.deadlines[0].Deadline.Open = true })
-	rule.gives(nil, "it has no last day", func(w *workplace) { w.deadlines[0].Deadline.Day = calendar.Date{} })
+	rule.gives(nil, "it has stopped", func(w *workplace) { w.Deadlines[0].State = "stopped" })
+	rule.gives(nil, "its end is open", func(w *workplace) { w.Deadlines[0].Deadline.Open = true })
+	rule.gives(nil, "it has no last day", func(w *workplace) { w.Deadlines[0].Deadline.Day = calendar.Date{} })
 }
 
 func TestTheTimeLeftIsCountedFromADayOrAMoment(t *testing.T) {
 	t.Parallel()
-	service, monday := newWorkplace().service, new(inOctober(19).End())
+	service, monday := newWorkplace().service, new(casestest.InOctober(19).End())
 	left := func(unit calendar.Unit, day string, due *time.Time, isProvisional bool) *calendar.Left {
 		return service.timeLeft(unit, day, due, isProvisional, calendar.Official())
 	}
@@ -119,11 +120,17 @@ func TestTheRowOfACaseWithoutTasksNamesItsWait(t *testing.T) {
 	t.Parallel()
 	type next struct{ title, who, day, left string }
 	waitsFor := func(party string, until *time.Time) func(*workplace) {
-		wait := record.Wait{Case: grantNumber, What: "display", For: "公示期满", AwaitedParty: party, Until: until}
+		wait := record.Wait{
+			Case:         casestest.GrantNumber,
+			What:         "display",
+			For:          "公示期满",
+			AwaitedParty: party,
+			Until:        until,
+		}
 		return func(w *workplace) { w.service.Lists = waitingLists{waits: []record.Wait{wait}} }
 	}
 	rule := serviceRuleOf(t, func(w *workplace) (next, error) {
-		rows, err := w.service.Rows(t.Context(), []record.Case{w.kase})
+		rows, err := w.service.Rows(t.Context(), []record.Case{w.Case})
 		require.NoError(t, err)
 		shown := next{title: rows[0].NextTitle, who: rows[0].NextWho, day: rows[0].NextDay}
 		if rows[0].Left != nil {
@@ -134,25 +141,25 @@ func TestTheRowOfACaseWithoutTasksNamesItsWait(t *testing.T) {
 
 	rule.gives(next{title: "公示期满", who: "法院"}, "an outside party")
 	rule.gives(next{title: "公示期满", who: "公示期满", day: "2026-10-18", left: "剩余 3 日"}, "a period",
-		waitsFor(procedure.Time, new(inOctober(18).End())))
+		waitsFor(procedure.Time, new(casestest.InOctober(18).End())))
 	rule.gives(next{title: "提出异议", who: "居民"}, "a party that the procedure names", func(w *workplace) {
-		w.grant.Awaits = map[string]procedure.AwaitedParty{"display": {Who: "居民", Does: "提出异议"}}
+		w.Grant.Awaits = map[string]procedure.AwaitedParty{"display": {Who: "居民", Does: "提出异议"}}
 	})
 	rule.gives(next{title: "开始投票", who: "法院"}, "a beginning", func(w *workplace) {
-		w.grant.Beginnings = map[string]string{"display": "开始投票"}
+		w.Grant.Beginnings = map[string]string{"display": "开始投票"}
 	})
-	rule.gives(next{}, "the case has a task", func(w *workplace) { w.kase.OpenTasks = 1 })
-	rule.gives(next{}, "it has ended", func(w *workplace) { w.kase.ClosedAt = new(noonOf(14)) })
+	rule.gives(next{}, "the case has a task", func(w *workplace) { w.Case.OpenTasks = 1 })
+	rule.gives(next{}, "it has ended", func(w *workplace) { w.Case.ClosedAt = new(noonOf(14)) })
 }
 
 func TestARowNamesTheStateOfItsCaseAndWhyItIsStuck(t *testing.T) {
 	t.Parallel()
 	w := newWorkplace()
 	w.service.Lists = waitingLists{stuck: []record.Focus{record.FocusFault}}
-	named := w.kase
-	named.StateName = w.grant.StateName(procedure.Running)
+	named := w.Case
+	named.StateName = w.Grant.StateName(procedure.Running)
 
-	rows, err := w.service.Rows(t.Context(), []record.Case{w.kase})
+	rows, err := w.service.Rows(t.Context(), []record.Case{w.Case})
 
 	require.NoError(t, err)
 	fault := record.FocusFault

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/polls/consent"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
@@ -17,23 +18,23 @@ import (
 
 func TestATaskIsLateFromTheEndOfItsLastDay(t *testing.T) {
 	t.Parallel()
-	friday := inOctober(16)
+	friday := casestest.InOctober(16)
 	for _, c := range []struct {
 		name     string
 		now      time.Time
 		isLate   bool
 		daysLeft int
 	}{
-		{"on Thursday one day is left", inOctober(15).Start(), false, 1},
+		{"on Thursday one day is left", casestest.InOctober(15).Start(), false, 1},
 		{"in the last second of Friday it is on time", friday.End().Add(-time.Second), false, 0},
 		{"at midnight it is late", friday.End(), true, 0},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			w := newWorkplace()
-			w.now = c.now
-			w.review().Day, w.review().Due = friday.String(), new(friday.End())
+			w.Now = c.now
+			w.Review().Day, w.Review().Due = friday.String(), new(friday.End())
 
-			left := w.service.TaskLeft(*w.review(), calendar.Official())
+			left := w.service.TaskLeft(*w.Review(), calendar.Official())
 
 			require.NotNil(t, left)
 			assert.Equal(t, c.isLate, left.Late)
@@ -45,9 +46,13 @@ func TestATaskIsLateFromTheEndOfItsLastDay(t *testing.T) {
 func TestANewHolderHasTimeButTheDelayOfHisStageStays(t *testing.T) {
 	t.Parallel()
 	w := newWorkplace()
-	task := w.review()
-	task.Day, task.Due = "2026-10-16", new(inOctober(16).End())
-	task.Overdue = &procedure.Overdue{Day: "2026-10-13", Due: inOctober(13).End(), By: new(streetHead())}
+	task := w.Review()
+	task.Day, task.Due = "2026-10-16", new(casestest.InOctober(16).End())
+	task.Overdue = &procedure.Overdue{
+		Day: "2026-10-13",
+		Due: casestest.InOctober(13).End(),
+		By:  new(casestest.StreetHead()),
+	}
 
 	own := w.service.TaskLeft(*task, calendar.Official())
 	inherited := w.service.inheritedDelay(*task, calendar.Official())
@@ -61,7 +66,7 @@ func TestAVoteStoredUnderAFormerStageTitleStillCountsCalendarDays(t *testing.T) 
 	t.Parallel()
 	w := newWorkplace() // on Thursday the 15th
 	w.service.Catalog = func() []procedure.Procedure { return []procedure.Procedure{consent.Procedure()} }
-	monday := inOctober(19)
+	monday := casestest.InOctober(19)
 	for _, title := range []string{consent.Settle.Title, "处理询异"} {
 		vote := record.Case{Kind: consent.Kind, NextTitle: title, NextDay: monday.String(), NextDue: new(monday.End())}
 

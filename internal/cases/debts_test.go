@@ -10,6 +10,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/cases/awaited"
+	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/cases/damage"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
@@ -19,11 +20,11 @@ import (
 // clerk would have paid. Like a deposit, the money is due within five working days.
 func newDebtor() *workplace {
 	w := newWorkplace()
-	w.kase.State = procedure.Withdrawn
-	w.kase.ClosedAt = new(w.now)
-	w.kase.ChangedAt = w.now
-	w.review().State, w.review().DropCause = record.TaskClosed, procedure.DropCaseEnded
-	w.setIntake(func(intake *procedure.Intake) {
+	w.Case.State = procedure.Withdrawn
+	w.Case.ClosedAt = new(w.Now)
+	w.Case.ChangedAt = w.Now
+	w.Review().State, w.Review().DropCause = record.TaskClosed, procedure.DropCaseEnded
+	w.SetIntake(func(intake *procedure.Intake) {
 		intake.FindDebt = func(_ context.Context, end procedure.Interruption) (*procedure.Debt, error) {
 			if len(end.Dropped) == 0 {
 				return nil, nil
@@ -40,7 +41,7 @@ func (w *workplace) debts(t *testing.T) []awaited.Duty {
 	source := w.service.DebtSource()
 	listed, err := source.List(t.Context(), awaited.DutyFilter{})
 	require.NoError(t, err)
-	ofCase, err := source.OfCase(t.Context(), w.kase)
+	ofCase, err := source.OfCase(t.Context(), w.Case)
 	require.NoError(t, err)
 	require.ElementsMatch(t, listed, ofCase)
 	return listed
@@ -56,30 +57,30 @@ func TestWhichEndsLeaveADebt(t *testing.T) {
 		{name: "a withdrawn case owes", change: func(*workplace) {}, owes: true},
 		{
 			name:   "a terminated case owes",
-			change: func(w *workplace) { w.kase.State = procedure.Terminated },
+			change: func(w *workplace) { w.Case.State = procedure.Terminated },
 			owes:   true,
 		},
 		{
 			name:   "a completed case does not",
-			change: func(w *workplace) { w.kase.State = procedure.Completed },
+			change: func(w *workplace) { w.Case.State = procedure.Completed },
 			owes:   false,
 		},
-		{name: "a case that had paid does not", change: func(w *workplace) { w.review().DropCause = "" }, owes: false},
+		{name: "a case that had paid does not", change: func(w *workplace) { w.Review().DropCause = "" }, owes: false},
 		{
 			name: "a procedure without debts does not",
 			change: func(w *workplace) {
-				w.setIntake(func(intake *procedure.Intake) { intake.FindDebt = nil })
+				w.SetIntake(func(intake *procedure.Intake) { intake.FindDebt = nil })
 			},
 			owes: false,
 		},
 		{
 			name:   "a settled debt is not listed",
-			change: func(w *workplace) { w.settlement = &record.Settlement{} },
+			change: func(w *workplace) { w.Settlement = &record.Settlement{} },
 			owes:   false,
 		},
 		{
 			name:   "a debt is still listed after ten years",
-			change: func(w *workplace) { w.now = w.now.AddDate(10, 0, 0) },
+			change: func(w *workplace) { w.Now = w.Now.AddDate(10, 0, 0) },
 			owes:   true,
 		},
 	} {
@@ -94,11 +95,11 @@ func TestWhichEndsLeaveADebt(t *testing.T) {
 
 func TestOnlyACaseThatIsKnownToOweNothingIsNotReadAgain(t *testing.T) {
 	t.Parallel()
-	hasPaid := func(w *workplace) { w.review().DropCause = "" }
-	lost := damage.Of(grantNumber, assert.AnError)
+	hasPaid := func(w *workplace) { w.Review().DropCause = "" }
+	lost := damage.Of(casestest.GrantNumber, assert.AnError)
 	isUnreadable := func(w *workplace) {
-		w.kase.State = procedure.Terminated
-		w.setIntake(func(intake *procedure.Intake) {
+		w.Case.State = procedure.Terminated
+		w.SetIntake(func(intake *procedure.Intake) {
 			intake.FindDebt = func(context.Context, procedure.Interruption) (*procedure.Debt, error) {
 				return nil, lost
 			}
@@ -124,57 +125,57 @@ func TestOnlyACaseThatIsKnownToOweNothingIsNotReadAgain(t *testing.T) {
 			_, err := w.service.DebtSource().List(t.Context(), awaited.DutyFilter{User: c.user})
 
 			require.ErrorIs(t, err, c.failure)
-			assert.Equal(t, c.isMarked, w.isDebtless)
+			assert.Equal(t, c.isMarked, w.IsDebtless)
 		})
 	}
 }
 
 func TestWhenADebtIsDue(t *testing.T) {
 	t.Parallel()
-	endOf := func(day int) *time.Time { return new(inOctober(day).End()) }
+	endOf := func(day int) *time.Time { return new(casestest.InOctober(day).End()) }
 	for _, c := range []struct {
 		name    string
 		dropped func(*record.Task)
 		want    calendar.Date
 	}{
-		{name: "it is due five working days after the end", dropped: func(*record.Task) {}, want: inOctober(22)},
+		{name: "it is due five working days after the end", dropped: func(*record.Task) {}, want: casestest.InOctober(22)},
 		{
 			name:    "an earlier day of the dropped task stands",
 			dropped: func(task *record.Task) { task.Due = endOf(21) },
-			want:    inOctober(21),
+			want:    casestest.InOctober(21),
 		},
 		{
 			name: "a later day of that task gives no more time",
 			dropped: func(task *record.Task) {
 				task.Due = endOf(23)
 			},
-			want: inOctober(22),
+			want: casestest.InOctober(22),
 		},
 		{
 			name: "the day of another stage does not count",
 			dropped: func(task *record.Task) {
 				task.Stage, task.Due = "decide", endOf(16)
 			},
-			want: inOctober(22),
+			want: casestest.InOctober(22),
 		},
 		{
 			name: "a day that was missed and then extended stands",
 			dropped: func(task *record.Task) {
 				task.Due, task.Missed = endOf(20), &record.Missed{Due: *endOf(13)}
 			},
-			want: inOctober(13),
+			want: casestest.InOctober(13),
 		},
 		{
 			name: "a day that an earlier holder has missed stands",
 			dropped: func(task *record.Task) {
 				task.Due, task.Overdue = endOf(20), &procedure.Overdue{Due: *endOf(12)}
 			},
-			want: inOctober(12),
+			want: casestest.InOctober(12),
 		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			w := newDebtor()
-			c.dropped(w.review())
+			c.dropped(w.Review())
 
 			debts := w.debts(t)
 
@@ -194,15 +195,15 @@ func TestWhoSettlesADebt(t *testing.T) {
 		change     func(*workplace)
 		want       string
 	}{
-		{name: "the paying post does", user: "sun", note: note, change: func(*workplace) {}, want: accepted},
+		{name: "the paying post does", user: "sun", note: note, change: func(*workplace) {}, want: casestest.Accepted},
 		{
 			name: "his successor does",
 			user: "qian",
 			note: note,
 			change: func(w *workplace) {
-				w.appoint("qian", "bureau", procedure.DepartmentClerk)
+				w.Appoint("qian", "bureau", procedure.DepartmentClerk)
 			},
-			want: accepted,
+			want: casestest.Accepted,
 		},
 		{
 			name:   "another post does not",
@@ -223,7 +224,7 @@ func TestWhoSettlesADebt(t *testing.T) {
 			user: "sun",
 			note: note,
 			change: func(w *workplace) {
-				w.kase.State = procedure.Completed
+				w.Case.State = procedure.Completed
 			},
 			want: "settlement.nothing_owed",
 		},
@@ -232,13 +233,13 @@ func TestWhoSettlesADebt(t *testing.T) {
 			w := newDebtor()
 			c.change(w)
 
-			_, err := w.service.SettleDebt(w.as(t, c.user), grantNumber, c.note)
+			_, err := w.service.SettleDebt(w.As(t, c.user), casestest.GrantNumber, c.note)
 
-			require.Equal(t, c.want, refusalCode(t, err))
-			require.Equal(t, c.want == accepted, w.settlement != nil)
-			if c.want == accepted {
-				assert.Equal(t, c.user, w.settlement.By.User)
-				assert.Equal(t, note, w.settlement.Note)
+			require.Equal(t, c.want, casestest.RefusalCode(t, err))
+			require.Equal(t, c.want == casestest.Accepted, w.Settlement != nil)
+			if c.want == casestest.Accepted {
+				assert.Equal(t, c.user, w.Settlement.By.User)
+				assert.Equal(t, note, w.Settlement.Note)
 			}
 		})
 	}

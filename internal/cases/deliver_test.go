@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
@@ -21,27 +22,27 @@ func TestARepeatedAnswerIsGivenOnce(t *testing.T) {
 		meanwhile func(*workplace)
 	}{
 		{"the record does not show the first answer yet", func(*workplace) {}},
-		{"the first answer has closed the task", func(w *workplace) { w.agreed(w.review(), "li") }},
+		{"the first answer has closed the task", func(w *workplace) { w.Agreed(w.Review(), "li") }},
 		{
 			"the case has ended",
 			func(w *workplace) {
-				w.agreed(w.review(), "li")
-				w.kase.State = procedure.Completed
+				w.Agreed(w.Review(), "li")
+				w.Case.State = procedure.Completed
 			},
 		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			w := newWorkplace()
-			first, err := w.act(t, "li", w.review(), agreement())
+			first, err := w.act(t, "li", w.Review(), agreement())
 			require.NoError(t, err)
 			c.meanwhile(w)
 
-			second, err := w.act(t, "li", w.review(), agreement())
+			second, err := w.act(t, "li", w.Review(), agreement())
 
 			require.NoError(t, err)
 			assert.Equal(t, record.CommandDone, second.State)
 			assert.Equal(t, first.Seq, second.Seq)
-			assert.Len(t, w.sent, 1)
+			assert.Len(t, w.Sent, 1)
 		})
 	}
 }
@@ -59,16 +60,16 @@ func TestAKeyServesOneRequestOfOneUser(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			w := newWorkplace()
-			w.appoint("wang", "street", procedure.StreetOffice)
-			_, err := w.act(t, "li", w.review(), agreement())
+			w.Appoint("wang", "street", procedure.StreetOffice)
+			_, err := w.act(t, "li", w.Review(), agreement())
 			require.NoError(t, err)
-			w.agreed(w.review(), "li")
+			w.Agreed(w.Review(), "li")
 
-			_, err = w.act(t, c.user, w.review(), c.action)
+			_, err = w.act(t, c.user, w.Review(), c.action)
 
-			assert.Equal(t, "idempotency.conflict", refusalCode(t, err))
-			assert.Len(t, w.sent, 1)
-			assert.Empty(t, w.drafts)
+			assert.Equal(t, "idempotency.conflict", casestest.RefusalCode(t, err))
+			assert.Len(t, w.Sent, 1)
+			assert.Empty(t, w.Drafts)
 		})
 	}
 }
@@ -76,39 +77,39 @@ func TestAKeyServesOneRequestOfOneUser(t *testing.T) {
 func TestAnAnswerThatTheEngineDoesNotConfirmStaysPending(t *testing.T) {
 	t.Parallel()
 	w := newWorkplace()
-	w.engineError = errors.New("the connection is lost")
+	w.EngineError = errors.New("the connection is lost")
 
-	result, err := w.act(t, "li", w.review(), agreement())
+	result, err := w.act(t, "li", w.Review(), agreement())
 	require.NoError(t, err)
 	assert.Equal(t, record.CommandPending, result.State)
 
-	w.engineError = nil
-	result, err = w.act(t, "li", w.review(), agreement())
+	w.EngineError = nil
+	result, err = w.act(t, "li", w.Review(), agreement())
 	require.NoError(t, err)
 	assert.Equal(t, record.CommandDone, result.State)
-	assert.Len(t, w.stored, 1, "the retry has sent the stored command")
+	assert.Len(t, w.Stored, 1, "the retry has sent the stored command")
 }
 
 func TestARefusalOfTheCaseIsRepeated(t *testing.T) {
 	t.Parallel()
 	w := newWorkplace()
-	w.engineError = procedure.Conflictf("task.closed", "同事已经办理。")
+	w.EngineError = procedure.Conflictf("task.closed", "同事已经办理。")
 	answer := agreement()
 	answer.Opinion = "同意"
-	_, first := w.act(t, "li", w.review(), answer)
-	require.Equal(t, "task.closed", refusalCode(t, first))
+	_, first := w.act(t, "li", w.Review(), answer)
+	require.Equal(t, "task.closed", casestest.RefusalCode(t, first))
 
-	w.engineError = nil
-	_, second := w.act(t, "li", w.review(), answer)
+	w.EngineError = nil
+	_, second := w.act(t, "li", w.Review(), answer)
 
 	assert.Equal(t, first, second)
-	assert.Len(t, w.sent, 1)
-	assert.Len(t, w.drafts, 1)
+	assert.Len(t, w.Sent, 1)
+	assert.Len(t, w.Drafts, 1)
 }
 
 func TestWhichRefusalsKeepTheOpinionAsADraft(t *testing.T) {
 	t.Parallel()
-	answered := func(w *workplace) { w.agreed(w.review(), "wang") }
+	answered := func(w *workplace) { w.Agreed(w.Review(), "wang") }
 	for _, c := range []struct {
 		name    string
 		user    string
@@ -126,15 +127,15 @@ func TestWhichRefusalsKeepTheOpinionAsADraft(t *testing.T) {
 			answer := agreement()
 			answer.Opinion = c.opinion
 
-			_, err := w.act(t, c.user, w.review(), answer)
+			_, err := w.act(t, c.user, w.Review(), answer)
 
 			refusal := procedure.AsError(err)
 			require.NotNil(t, refusal)
 			assert.Equal(t, c.isKept, refusal.Kept != "", "the user is told")
-			require.Equal(t, c.isKept, len(w.drafts) == 1, "a draft is saved")
+			require.Equal(t, c.isKept, len(w.Drafts) == 1, "a draft is saved")
 			if c.isKept {
-				assert.Equal(t, c.opinion, w.drafts[0].Opinion)
-				assert.Equal(t, w.review().ID, w.drafts[0].Task)
+				assert.Equal(t, c.opinion, w.Drafts[0].Opinion)
+				assert.Equal(t, w.Review().ID, w.Drafts[0].Task)
 			}
 		})
 	}
@@ -143,10 +144,10 @@ func TestWhichRefusalsKeepTheOpinionAsADraft(t *testing.T) {
 func TestOfTwoEqualRequestsAtOnceBothGetTheStoredCommand(t *testing.T) {
 	t.Parallel()
 	w := newWorkplace()
-	ctx := w.as(t, "sun")
+	ctx := w.As(t, "sun")
 	call := idempotency.Call{User: "sun", Key: "key", Digest: "filing"}
 	losesTheRace := func() (*record.Command, error) {
-		_, err := w.service.Store(ctx, call, record.Command{Command: procedure.Command{Actor: w.kase.Filer()}})
+		_, err := w.service.Store(ctx, call, record.Command{Command: procedure.Command{Actor: w.Case.Filer()}})
 		require.NoError(t, err)
 		return nil, procedure.Conflictf("reference.used", "这个编号已经用过。")
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 )
@@ -16,20 +17,20 @@ func TestWhichExtrasThePageOfACaseOffers(t *testing.T) {
 	t.Parallel()
 	type extras struct{ lists, compares, planned bool }
 	hasPlan := func(w *workplace) {
-		w.setIntake(func(intake *procedure.Intake) {
+		w.SetIntake(func(intake *procedure.Intake) {
 			intake.PlanDays = func(procedure.Planning) (plan procedure.DayPlan, _ error) { return plan, nil }
 		})
 	}
 	rule := serviceRuleOf(t, func(w *workplace) (extras, error) {
-		head := w.service.procedureHead(w.as(t, "li"), w.load(t, "li"))
+		head := w.service.procedureHead(w.As(t, "li"), w.load(t, "li"))
 		return extras{lists: head.Lists, compares: head.Compares, planned: head.Planned}, nil
 	})
 
 	rule.gives(extras{}, "none")
 	rule.gives(extras{planned: true}, "a plan of days", hasPlan)
-	rule.gives(extras{}, "a board has its own", hasPlan, func(w *workplace) { w.grant.Board = procedure.Elections })
+	rule.gives(extras{}, "a board has its own", hasPlan, func(w *workplace) { w.Grant.Board = procedure.Elections })
 	rule.gives(extras{compares: true}, "similar cases", func(w *workplace) {
-		w.setIntake(func(intake *procedure.Intake) {
+		w.SetIntake(func(intake *procedure.Intake) {
 			intake.Alike = func(context.Context, string) ([]procedure.AlikeCase, error) { return nil, nil }
 		})
 	})
@@ -70,7 +71,7 @@ func (noticeReader) EventsOfTypes(context.Context, string, int64, []procedure.Ev
 }
 
 func (noticeReader) Visible(_ context.Context, _ record.Scope, numbers []string) (map[string]bool, error) {
-	return map[string]bool{grantNumber: slices.Contains(numbers, grantNumber)}, nil
+	return map[string]bool{casestest.GrantNumber: slices.Contains(numbers, casestest.GrantNumber)}, nil
 }
 
 func TestUntilWhenANoticeTakesObjections(t *testing.T) {
@@ -80,16 +81,16 @@ func TestUntilWhenANoticeTakesObjections(t *testing.T) {
 		left              string
 	}
 	objectionsUntil := func(day string) func(*workplace) {
-		notice := record.Notice{Case: grantNumber, From: noonOf(12), Until: "2026-10-20", Objections: day}
+		notice := record.Notice{Case: casestest.GrantNumber, From: noonOf(12), Until: "2026-10-20", Objections: day}
 		return func(w *workplace) {
-			w.service.Reader = noticeReader{Reader: w.service.Reader, notices: []record.Notice{notice}, kase: w.kase}
+			w.service.Reader = noticeReader{Reader: w.service.Reader, notices: []record.Notice{notice}, kase: w.Case}
 		}
 	}
-	defined := func(w *workplace) { w.grant.Definition = "digest" }
+	defined := func(w *workplace) { w.Grant.Definition = "digest" }
 	running := display{isOpen: true, mayObject: true, left: "今天到期"}
 	rule := serviceRuleOf(t, func(w *workplace) (display, error) {
-		page := detailBuilder{service: w.service, loaded: Loaded{Proc: w.grant, Case: w.kase}, detail: &CaseDetail{}}
-		require.NoError(t, page.addNotices(w.as(t, "li")))
+		page := detailBuilder{service: w.service, loaded: Loaded{Proc: w.Grant, Case: w.Case}, detail: &CaseDetail{}}
+		require.NoError(t, page.addNotices(w.As(t, "li")))
 		notice := page.detail.Notices[0]
 		assert.True(t, notice.CaseVisible)
 

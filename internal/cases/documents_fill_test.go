@@ -12,16 +12,16 @@ import (
 func TestWhoWorksForTheIssuerOfADocumentOrForAParty(t *testing.T) {
 	t.Parallel()
 	holds := func(unit string, role procedure.Role) func(*workplace) {
-		return func(w *workplace) { w.appoint("wang", unit, role) }
+		return func(w *workplace) { w.Appoint("wang", unit, role) }
 	}
 	rule := serviceRuleOf(t, func(w *workplace) (bool, error) {
 		parties := []string{"other", "bureau"}
-		return worksForIssuerOrParty(access.From(w.as(t, "wang")), "东街办事处", parties, w.now), nil
+		return worksForIssuerOrParty(access.From(w.As(t, "wang")), "东街办事处", parties, w.Now), nil
 	}, func(w *workplace) {
 		for code, name := range map[string]string{"district": "城区", "bureau": "民政局", "street": "东街"} {
-			unit := w.units[code]
+			unit := w.Units[code]
 			unit.Name = name
-			w.units[code] = unit
+			w.Units[code] = unit
 		}
 	})
 

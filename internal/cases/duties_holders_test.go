@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/cases/awaited"
+	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/platform/each"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/slicex"
@@ -36,7 +37,10 @@ func TestADutyGoesToTheFirstPostThatCanDoIt(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			w := newWorkplace()
-			duty := awaited.Duty{Holders: []procedure.Holder{streetOffice(), streetHead()}, Except: c.except}
+			duty := awaited.Duty{
+				Holders: []procedure.Holder{casestest.StreetOffice(), casestest.StreetHead()},
+				Except:  c.except,
+			}
 			w.service.DutySources = []awaited.DutySource{sourceOf(nil, duty)}
 
 			duties, err := w.service.AllDuties(t.Context())
@@ -55,8 +59,12 @@ func TestAFailingSourceHidesNoOtherDuty(t *testing.T) {
 	failure := errors.New("the ledger cannot be read")
 	w.service.DutySources = []awaited.DutySource{
 		sourceOf(failure),
-		sourceOf(nil, awaited.Duty{Key: "later", Day: inOctober(20)}, awaited.Duty{Key: "optional", Optional: true}),
-		sourceOf(nil, awaited.Duty{Key: "sooner", Day: inOctober(16)}),
+		sourceOf(
+			nil,
+			awaited.Duty{Key: "later", Day: casestest.InOctober(20)},
+			awaited.Duty{Key: "optional", Optional: true},
+		),
+		sourceOf(nil, awaited.Duty{Key: "sooner", Day: casestest.InOctober(16)}),
 	}
 
 	duties, err := w.service.AllDuties(t.Context())
@@ -77,7 +85,7 @@ func TestADutyThatCannotBePlannedHidesNoOther(t *testing.T) {
 	w := newWorkplace()
 	w.service.Lists = unplannable{w.service.Lists}
 	w.service.DutySources = []awaited.DutySource{
-		sourceOf(nil, awaited.Duty{Key: "bad"}, awaited.Duty{Key: "good", Day: inOctober(16)}),
+		sourceOf(nil, awaited.Duty{Key: "bad"}, awaited.Duty{Key: "good", Day: casestest.InOctober(16)}),
 	}
 
 	duties, err := w.service.AllDuties(t.Context())

@@ -5,6 +5,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
+	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 )
@@ -34,18 +35,18 @@ func TestWhoReadsAFileOfACase(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			w := newWorkplace()
-			w.grant.UI = []byte(`{"only":{"phone":["review"]}}`)
-			w.appoint("wang", "street", procedure.StreetParty)
+			w.Grant.UI = []byte(`{"only":{"phone":["review"]}}`)
+			w.Appoint("wang", "street", procedure.StreetParty)
 			if c.moved {
-				w.dismiss("wang")
-				w.appoint("wang", "street", procedure.StreetCounsel)
+				w.Dismiss("wang")
+				w.Appoint("wang", "street", procedure.StreetCounsel)
 			}
-			c.file.Case = grantNumber
+			c.file.Case = casestest.GrantNumber
 			c.file.By = "wang"
 			c.file.Unit = "street"
-			c.file.At = w.kase.StartedAt
+			c.file.At = w.Case.StartedAt
 
-			err := w.service.CheckFileAccess(w.as(t, c.user), c.file)
+			err := w.service.CheckFileAccess(w.As(t, c.user), c.file)
 
 			if c.reads {
 				assert.NoError(t, err)

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
@@ -139,7 +140,7 @@ func TestWhichNewValuesCountAsAChange(t *testing.T) {
 func TestAPostHasSeenTheChangesUpToItsLastAnswer(t *testing.T) {
 	t.Parallel()
 	rule := ruleOf(t, func(s *sample) []bool {
-		changes := markSeen([]FormChange{{seq: 2}, {seq: 3}}, s.lastAnswerOf(streetOffice()))
+		changes := markSeen([]FormChange{{seq: 2}, {seq: 3}}, s.lastAnswerOf(casestest.StreetOffice()))
 		return slicex.Map(changes, func(c FormChange) bool { return c.Seen })
 	}, officeAgreed, headAgreed)
 	neither := []bool{false, false}

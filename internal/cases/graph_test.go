@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 )
@@ -40,8 +41,8 @@ func TestWhoAndWhichDeadlineAStepNames(t *testing.T) {
 	cosigned := func(s *sample) { s.other.Stage, s.other.State = "review", record.TaskOpen }
 	dueOn := func(own, other int) func(*sample) {
 		return func(s *sample) {
-			s.task.Day, s.task.Due = inOctober(own).String(), new(inOctober(own).End())
-			s.other.Day, s.other.Due = inOctober(other).String(), new(inOctober(other).End())
+			s.task.Day, s.task.Due = casestest.InOctober(own).String(), new(casestest.InOctober(own).End())
+			s.other.Day, s.other.Due = casestest.InOctober(other).String(), new(casestest.InOctober(other).End())
 		}
 	}
 	oneClock := func(s *sample) { s.task.Clock, s.other.Clock = "review", "review" }
@@ -66,7 +67,7 @@ func TestWhoAndWhichDeadlineAStepNames(t *testing.T) {
 func TestWhichConfirmersHaveAskedToDecideAgain(t *testing.T) {
 	t.Parallel()
 	answer := eventWithData(t, procedure.TaskAnswered, procedure.Tasked{Task: "decide"})
-	confirmers := []procedure.Confirmer{{Holder: streetHead(), Review: "decide"}}
+	confirmers := []procedure.Confirmer{{Holder: casestest.StreetHead(), Review: "decide"}}
 	rule := ruleOf(t, func(s *sample) []string {
 		return s.listReconsidered(confirmers, []procedure.Event{answer})
 	}, func(s *sample) { s.other.Stage, s.other.Answer = procedure.ConfirmationStage, procedure.Reconsider })
@@ -74,5 +75,5 @@ func TestWhichConfirmersHaveAskedToDecideAgain(t *testing.T) {
 	rule.gives([]string{"decide"}, "one who reconsiders")
 	rule.gives(nil, "he only confirms", func(s *sample) { s.other.Answer = procedure.Agree })
 	rule.gives(nil, "the task is no confirmation", func(s *sample) { s.other.Stage = "decide" })
-	rule.gives(nil, "it is another post's", func(s *sample) { s.other.Holder = streetOffice() })
+	rule.gives(nil, "it is another post's", func(s *sample) { s.other.Holder = casestest.StreetOffice() })
 }

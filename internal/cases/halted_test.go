@@ -40,7 +40,7 @@ func TestAFailureIsNotBlamedOnTheHolder(t *testing.T) {
 		return func(w *workplace) { w.service.Reader = haltedReader{since: since} }
 	}
 	rule := serviceRuleOf(t, func(w *workplace) (string, error) {
-		said, err := w.service.describeHalt(t.Context(), w.kase)
+		said, err := w.service.describeHalt(t.Context(), w.Case)
 		return said.Text, err
 	}, haltedSince(new(noonOf(14))))
 

@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/procedure"
 )
 
@@ -18,30 +19,30 @@ func TestWhichOperatorsArePartiesToACase(t *testing.T) {
 		isParty bool
 	}{
 		{name: "an outsider may end it", change: func(*workplace) {}, isParty: false},
-		{name: "its applicant may not", change: func(w *workplace) { w.kase.Initiator = "feng" }, isParty: true},
+		{name: "its applicant may not", change: func(w *workplace) { w.Case.Initiator = "feng" }, isParty: true},
 		{
 			name: "somebody whom its form names may not",
 			change: func(w *workplace) {
-				w.nameParty(procedure.Party{User: "feng"})
+				w.NameParty(procedure.Party{User: "feng"})
 			},
 			isParty: true,
 		},
 		{
 			name: "a colleague of the applicant may",
 			change: func(w *workplace) {
-				w.appoint("feng", "bureau", procedure.DepartmentClerk)
+				w.Appoint("feng", "bureau", procedure.DepartmentClerk)
 			},
 			isParty: false,
 		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			w := newWorkplace()
-			w.appoint("feng", "district", procedure.Operator)
+			w.Appoint("feng", "district", procedure.Operator)
 			c.change(w)
 
-			refusal, err := w.service.CheckImpartial(w.as(t, "feng"), grantNumber)
+			refusal, err := w.service.CheckImpartial(w.As(t, "feng"), casestest.GrantNumber)
 			require.NoError(t, err)
-			parties, err := w.service.FindParties(t.Context(), grantNumber, "feng", "zhao")
+			parties, err := w.service.FindParties(t.Context(), casestest.GrantNumber, "feng", "zhao")
 			require.NoError(t, err)
 
 			assert.Equal(t, c.isParty, refusal != nil, "he is refused")

@@ -10,6 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
@@ -41,26 +42,31 @@ func TestTheHeadIsToldOnceOfAnIrregularEntry(t *testing.T) {
 	head := procedure.Actor{User: "zhao", Unit: "street", Role: procedure.StreetHead}
 	store := func(by procedure.Actor, told []procedure.Holder, earlier ...record.DoubtedAnswer) record.Command {
 		w := newWorkplace()
-		w.appoint("feng", "district", procedure.GovernmentOffice)
+		w.Appoint("feng", "district", procedure.GovernmentOffice)
 		w.doubted(earlier...)
 		command := record.Command{
-			Command:       procedure.Command{Case: grantNumber, Task: w.review().ID, Actor: by},
+			Command:       procedure.Command{Case: casestest.GrantNumber, Task: w.Review().ID, Actor: by},
 			Warnings:      begunEarly(),
 			ToldOfPayment: told,
 		}
-		require.NoError(t, w.service.addToldOfIrregular(w.as(t, "li"), &command))
+		require.NoError(t, w.service.addToldOfIrregular(w.As(t, "li"), &command))
 		return command
 	}
 
-	require.Equal(t, new(streetHead()), store(clerk, nil).ToldOfIrregular)
-	require.Equal(t, new(streetHead()), store(procedure.SystemEngine, nil).ToldOfIrregular, "of the task's unit")
+	require.Equal(t, new(casestest.StreetHead()), store(clerk, nil).ToldOfIrregular)
+	require.Equal(
+		t,
+		new(casestest.StreetHead()),
+		store(procedure.SystemEngine, nil).ToldOfIrregular,
+		"of the task's unit",
+	)
 	require.Equal(t, procedure.GovernmentOffice, store(head, nil).ToldOfIrregular.Role, "the head's own entry")
 	require.Nil(t, store(clerk, nil, record.DoubtedAnswer{Warnings: begunEarly()}).ToldOfIrregular, "told before")
 
-	for _, told := range [][]procedure.Holder{{streetOffice()}, {streetOffice(), streetHead()}} {
+	for _, told := range [][]procedure.Holder{{casestest.StreetOffice()}, {casestest.StreetOffice(), casestest.StreetHead()}} {
 		payment := store(clerk, told)
 		require.Nil(t, payment.ToldOfIrregular, "the message about the payment tells him")
-		require.Equal(t, []procedure.Holder{streetOffice(), streetHead()}, payment.ToldOfPayment)
+		require.Equal(t, []procedure.Holder{casestest.StreetOffice(), casestest.StreetHead()}, payment.ToldOfPayment)
 	}
 }
 
@@ -68,8 +74,8 @@ func TestAnIrregularAnswerIsStoredWithoutAnOpinion(t *testing.T) {
 	t.Parallel()
 	answer := func(earlier ...record.DoubtedAnswer) record.Command {
 		w := newWorkplace()
-		w.stage("review").Editing = procedure.Editing{EditsForm: true, Writes: []string{"amount"}}
-		w.setIntake(func(intake *procedure.Intake) {
+		w.Stage("review").Editing = procedure.Editing{EditsForm: true, Writes: []string{"amount"}}
+		w.SetIntake(func(intake *procedure.Intake) {
 			intake.Check = func(context.Context, []byte, procedure.Filer, time.Time) (procedure.Check, error) {
 				return procedure.Check{Findings: begunEarly()}, nil
 			}
@@ -84,18 +90,18 @@ func TestAnIrregularAnswerIsStoredWithoutAnOpinion(t *testing.T) {
 			Answer: procedure.Agree,
 			Form:   json.RawMessage(`{"amount":1}`),
 		}
-		ctx := w.as(t, "li")
-		a, err := w.service.PrepareOnTask(ctx, w.review().ID, action)
+		ctx := w.As(t, "li")
+		a, err := w.service.PrepareOnTask(ctx, w.Review().ID, action)
 		require.NoError(t, err)
 		call := idempotency.Call{User: "li", Key: "key"}
 		_, err = w.service.StoreAndDeliver(ctx, call, a.Case, a.Task, a.Command, a.Input)
 		require.NoError(t, err)
-		return w.stored["key"]
+		return w.Stored["key"]
 	}
 
 	first := answer()
 	require.EqualValues(t, begunEarly(), first.Warnings)
-	require.Equal(t, new(streetHead()), first.ToldOfIrregular)
+	require.Equal(t, new(casestest.StreetHead()), first.ToldOfIrregular)
 	require.Empty(t, answer(record.DoubtedAnswer{Type: procedure.CaseCorrected, Warnings: begunEarly()}).Warnings,
 		"another entry has recorded it")
 }
@@ -114,11 +120,11 @@ func TestADoubtEndsWithItsCause(t *testing.T) {
 		w.service.Intakes = map[procedure.Kind]procedure.Intake{
 			"grant": {JudgedAgainAt: map[string]string{"missing": "decide"}},
 		}
-		w.agreed(w.review(), "li")
+		w.Agreed(w.Review(), "li")
 		answer := record.DoubtedAnswer{
 			Type:     procedure.TaskAnswered,
-			Seq:      w.review().Seq,
-			Task:     w.review().ID,
+			Seq:      w.Review().Seq,
+			Task:     w.Review().ID,
 			Warnings: slices.Concat(missing, begunEarly()),
 		}
 		later := change(w)
@@ -138,7 +144,7 @@ func TestADoubtEndsWithItsCause(t *testing.T) {
 		return []record.DoubtedAnswer{{Type: procedure.CaseCorrected, Ended: begunEarly()}}
 	}), "a correction has removed the cause")
 	require.Empty(t, standing(func(w *workplace) []record.DoubtedAnswer {
-		w.agreed(w.open("review", streetOffice()), "li")
+		w.Agreed(w.Open("review", casestest.StreetOffice()), "li")
 		return nil
 	}), "the answer is replaced")
 }
@@ -148,7 +154,7 @@ func TestACorrectionStoresTheDoubtsThatItRaisesAndEnds(t *testing.T) {
 	correct := func(irregularAmount string) record.Command {
 		w := newCorrector()
 		w.doubted()
-		w.setIntake(func(intake *procedure.Intake) {
+		w.SetIntake(func(intake *procedure.Intake) {
 			intake.Check = func(
 				_ context.Context, form []byte, _ procedure.Filer, _ time.Time,
 			) (procedure.Check, error) {

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
 	"gongzhi/internal/record"
@@ -32,9 +33,9 @@ func TestWhoSeparatesAJoinedCase(t *testing.T) {
 func TestACaseJoinsOnlyAnEarlierOne(t *testing.T) {
 	t.Parallel()
 	ordered := []record.Case{
-		{Number: "3", StartedAt: inOctober(12).Start()},
-		{Number: "1", StartedAt: inOctober(13).Start()},
-		{Number: "2", StartedAt: inOctober(13).Start()},
+		{Number: "3", StartedAt: casestest.InOctober(12).Start()},
+		{Number: "1", StartedAt: casestest.InOctober(13).Start()},
+		{Number: "2", StartedAt: casestest.InOctober(13).Start()},
 	}
 	for i, a := range ordered {
 		for j, b := range ordered {
@@ -86,8 +87,8 @@ func reportedTwice(w *workplace) {
 		Urgent:    []flow.Test{{Of: "class", Is: []string{"险情"}}},
 		Order:     []flow.Line{{Ask: &flow.Stage{Answers: []flow.Answer{{Joins: true}}}}},
 	}}
-	w.form, w.kase.Title = []byte(form), "路灯坏"
-	w.review().Options = []procedure.Option{{Answer: "join", Joins: true}}
+	w.Form, w.Case.Title = []byte(form), "路灯坏"
+	w.Review().Options = []procedure.Option{{Answer: "join", Joins: true}}
 
 	lead := record.Case{Number: "lead", Kind: "grant", Title: "路灯灭", State: procedure.Running, StartedAt: noonOf(9)}
 	store := &reports{Reader: w.service.Reader, Lists: w.service.Lists, lead: record.Desk{Case: lead}, leadForm: form}
@@ -109,8 +110,8 @@ func TestToWhichCaseACaseMayBeJoined(t *testing.T) {
 		return serviceRuleOf(t, func(w *workplace) (string, error) {
 			var answer Action
 			answer.Needs.Join = joins
-			loaded := Loaded{Who: &access.Principal{}, Case: w.kase}
-			return refusalCode(t, w.service.checkJoin(t.Context(), loaded, answer, number)), nil
+			loaded := Loaded{Who: &access.Principal{}, Case: w.Case}
+			return casestest.RefusalCode(t, w.service.checkJoin(t.Context(), loaded, answer, number)), nil
 		}, reportedTwice)
 	}
 	leadHasTask := func(state record.TaskState, resident string) func(*workplace) {
@@ -119,16 +120,16 @@ func TestToWhichCaseACaseMayBeJoined(t *testing.T) {
 	}
 	rule := choosing("lead", true)
 
-	choosing("", false).gives(accepted, "another answer names no case")
+	choosing("", false).gives(casestest.Accepted, "another answer names no case")
 	choosing("lead", false).gives("join.unexpected", "and may name none")
 	choosing("", true).gives("join.choice", "none is chosen")
 	choosing("unknown", true).gives("join.choice", "one that he does not see")
-	rule.gives(accepted, "an earlier one that is being handled", leadHasTask(record.TaskOpen, ""))
+	rule.gives(casestest.Accepted, "an earlier one that is being handled", leadHasTask(record.TaskOpen, ""))
 	rule.gives("join.choice", "of another procedure", changeLead(func(d *record.Desk) { d.Case.Kind = "leave" }))
 	rule.gives("join.later", "a later one", changeLead(func(d *record.Desk) { d.Case.StartedAt = noonOf(14) }))
 	rule.gives("join.answered", "an ended one", changeLead(func(d *record.Desk) { d.Case.State = procedure.Completed }))
 	rule.gives("join.answered", "one whose resident is being called back", leadHasTask(record.TaskOpen, "满意"))
-	rule.gives(accepted, "one that is handled again after that", leadHasTask(record.TaskDone, "满意"))
+	rule.gives(casestest.Accepted, "one that is handled again after that", leadHasTask(record.TaskDone, "满意"))
 	rule.gives("join.joined", "one that is joined", changeLead(func(d *record.Desk) { d.Case.JoinedTo = "first" }))
 	rule.gives("join.version", "one of a version that cannot join", func(w *workplace) {
 		w.service.Definitions = oneDefinition{definition: &flow.Definition{}}
@@ -137,13 +138,13 @@ func TestToWhichCaseACaseMayBeJoined(t *testing.T) {
 	rule.gives("join.complaint", "and none joins a complaint", leadHasForm(complaint))
 	rule.gives("join.community", "one in another community", leadHasForm(`{"community":"west"}`))
 	rule.gives("join.urgent", "an urgent case does not join a plain one", withForm(urgent))
-	rule.gives(accepted, "but another urgent one", withForm(urgent), leadHasForm(urgent))
+	rule.gives(casestest.Accepted, "but another urgent one", withForm(urgent), leadHasForm(urgent))
 }
 
 func TestWhoIsOfferedTheDuplicatesOfACase(t *testing.T) {
 	t.Parallel()
 	rule := serviceRuleOf(t, func(w *workplace) ([]DuplicateCase, error) {
-		return w.service.Duplicates(w.as(t, "li"), w.review().ID)
+		return w.service.Duplicates(w.As(t, "li"), w.Review().ID)
 	}, reportedTwice)
 
 	rule.gives([]DuplicateCase{{Number: "lead", Title: "路灯灭", StartedAt: noonOf(9), Likely: true}},
@@ -151,7 +152,7 @@ func TestWhoIsOfferedTheDuplicatesOfACase(t *testing.T) {
 	rule.gives([]DuplicateCase{{Number: "lead", Title: "路灯不亮", StartedAt: noonOf(9), Joined: 1}}, "less is alike",
 		changeLead(func(d *record.Desk) { d.Case.Title, d.Case.Joined = "路灯不亮", []string{"third"} }))
 	rule.gives(nil, "not one that would be refused", leadHasForm(`{"community":"west"}`))
-	rule.gives(nil, "not another post", func(w *workplace) { w.review().Holder = streetHead() })
+	rule.gives(nil, "not another post", func(w *workplace) { w.Review().Holder = casestest.StreetHead() })
 	rule.gives(nil, "not after his answer", reviewIsDone)
-	rule.gives(nil, "not without an answer that joins", func(w *workplace) { w.review().Options[0].Joins = false })
+	rule.gives(nil, "not without an answer that joins", func(w *workplace) { w.Review().Options[0].Joins = false })
 }

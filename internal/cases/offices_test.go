@@ -3,73 +3,79 @@ package cases
 import (
 	"testing"
 
+	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 )
 
 func TestTheHeadHoldsTheTaskOfAnOfficeOnlyWhileItHasNobody(t *testing.T) {
 	t.Parallel()
-	office := streetOffice().InRole(procedure.OfficeRole(procedure.Street, "财政所"))
-	head := streetOffice().InRole(procedure.StreetHead)
+	office := casestest.StreetOffice().InRole(procedure.OfficeRole(procedure.Street, "财政所"))
+	head := casestest.StreetOffice().InRole(procedure.StreetHead)
 	staffed := func(w *workplace) {
-		w.appoint("wang", office.Unit, procedure.StreetOffice)
-		w.posts[len(w.posts)-1].Office = "财政所"
+		w.Appoint("wang", office.Unit, procedure.StreetOffice)
+		w.Posts[len(w.Posts)-1].Office = "财政所"
 	}
-	withHead := func(w *workplace) { w.review().Holder = head }
+	withHead := func(w *workplace) { w.Review().Holder = head }
 	rule := serviceRuleOf(t, func(w *workplace) (*procedure.Holder, error) {
 		loaded := w.load(t, "sun")
-		return loaded.findOfficeMove(t.Context(), w.service.newSeating(loaded, "review", w.service.People), *w.review())
-	}, func(w *workplace) { w.stage("review").Seat.Role, w.review().Holder = office.Role, office })
+		return loaded.findOfficeMove(t.Context(), w.service.newSeating(loaded, "review", w.service.People), *w.Review())
+	}, func(w *workplace) { w.Stage("review").Seat.Role, w.Review().Holder = office.Role, office })
 
 	rule.gives(&head, "the office has lost its last member")
 	rule.gives(nil, "it has a member", staffed)
 	rule.gives(nil, "it was only added as a signer", reviewIsAdded)
-	rule.gives(nil, "the task was handed to it", func(w *workplace) { w.review().Seat = new(streetOffice()) })
+	rule.gives(nil, "the task was handed to it", func(w *workplace) { w.Review().Seat = new(casestest.StreetOffice()) })
 	rule.gives(nil, "the head keeps the task of the empty office", withHead)
 	rule.gives(&office, "it returns to a new member", withHead, staffed)
 	rule.gives(&office, "also from the head's substitute", staffed, func(w *workplace) {
-		w.review().Holder = procedure.Holder{Unit: "district", Role: procedure.GovernmentOffice}
-		w.review().Recused = &procedure.Recused{From: head}
+		w.Review().Holder = procedure.Holder{Unit: "district", Role: procedure.GovernmentOffice}
+		w.Review().Recused = &procedure.Recused{From: head}
 	})
-	rule.gives(nil, "not from another post", staffed, func(w *workplace) { w.review().Holder = streetOffice() })
+	rule.gives(
+		nil,
+		"not from another post",
+		staffed,
+		func(w *workplace) { w.Review().Holder = casestest.StreetOffice() },
+	)
 	rule.gives(nil, "not to a party", withHead, staffed, func(w *workplace) {
-		w.nameParty(procedure.Party{User: "wang"})
+		w.NameParty(procedure.Party{User: "wang"})
 	})
 	rule.gives(nil, "not once the head has added a signer", withHead, staffed, func(w *workplace) {
-		w.review().State = record.TaskBlocked
+		w.Review().State = record.TaskBlocked
 	})
 	rule.gives(nil, "not if he has opened the amendment", withHead, staffed, func(w *workplace) {
-		w.stage("review").Amends, w.service.Lists = &procedure.Amendment{}, waitingLists{}
+		w.Stage("review").Amends, w.service.Lists = &procedure.Amendment{}, waitingLists{}
 	})
 }
 
 func TestTheHeadTakesOverFromAVacantPostIfSilenceEndsTheStage(t *testing.T) {
 	t.Parallel()
-	post := streetOffice().InRole(procedure.StreetParty)
+	post := casestest.StreetOffice().InRole(procedure.StreetParty)
 	head := post.InRole(procedure.StreetHead)
 	rule := serviceRuleOf(t, func(w *workplace) (*procedure.Holder, error) {
 		loaded := w.load(t, "sun")
 		seating := w.service.newSeating(loaded, "review", w.service.People)
-		return w.service.findHeadOfVacantPost(t.Context(), loaded, seating, *w.review())
+		return w.service.findHeadOfVacantPost(t.Context(), loaded, seating, *w.Review())
 	}, func(w *workplace) {
-		w.stage("review").Silence, w.review().Holder = procedure.Noted, post
-		w.appoint("wang", head.Unit, head.Role)
+		w.Stage("review").Silence, w.Review().Holder = procedure.Noted, post
+		w.Appoint("wang", head.Unit, head.Role)
 	})
 
 	rule.gives(&head, "the post is vacant")
-	rule.gives(nil, "somebody holds it", func(w *workplace) { w.appoint("li", post.Unit, post.Role) })
-	rule.gives(nil, "the case waits for it", func(w *workplace) { w.stage("review").Silence = procedure.Duty })
+	rule.gives(nil, "somebody holds it", func(w *workplace) { w.Appoint("li", post.Unit, post.Role) })
+	rule.gives(nil, "the case waits for it", func(w *workplace) { w.Stage("review").Silence = procedure.Duty })
 	rule.gives(nil, "it was only added as a signer", reviewIsAdded)
-	rule.gives(nil, "the task was handed to it", func(w *workplace) { w.review().Seat = new(streetOffice()) })
+	rule.gives(nil, "the task was handed to it", func(w *workplace) { w.Review().Seat = new(casestest.StreetOffice()) })
 
 	ofDistrict := func(w *workplace) {
-		w.stage("review").Seat = procedure.Seat{Role: post.Role, Where: procedure.AtDistrict}
+		w.Stage("review").Seat = procedure.Seat{Role: post.Role, Where: procedure.AtDistrict}
 	}
-	heldElsewhere := func(w *workplace) { w.appoint("li", "district", post.Role) }
-	eachSigns := func(w *workplace) { w.stage("review").Sign = procedure.Collect }
+	heldElsewhere := func(w *workplace) { w.Appoint("li", "district", post.Role) }
+	eachSigns := func(w *workplace) { w.Stage("review").Sign = procedure.Collect }
 	inTerm := func(w *workplace) {
-		w.appoint("qian", post.Unit, post.Role)
-		w.disabled = append(w.disabled, "qian")
+		w.Appoint("qian", post.Unit, post.Role)
+		w.Disabled = append(w.Disabled, "qian")
 	}
 	rule.gives(&head, "the account of the duty's only holder is disabled", ofDistrict, inTerm)
 	rule.gives(nil, "no unit has the duty any more", ofDistrict)
@@ -80,32 +86,32 @@ func TestTheHeadTakesOverFromAVacantPostIfSilenceEndsTheStage(t *testing.T) {
 
 func TestASuccessorTakesOverFromTheHead(t *testing.T) {
 	t.Parallel()
-	post := streetOffice().InRole(procedure.StreetParty)
+	post := casestest.StreetOffice().InRole(procedure.StreetParty)
 	head := post.InRole(procedure.StreetHead)
-	appointed := func(w *workplace) { w.appoint("wang", post.Unit, post.Role) }
+	appointed := func(w *workplace) { w.Appoint("wang", post.Unit, post.Role) }
 	rule := serviceRuleOf(t, func(w *workplace) (*procedure.Holder, error) {
 		loaded := w.load(t, "sun")
-		return loaded.findOfficeMove(t.Context(), w.service.newSeating(loaded, "review", w.service.People), *w.review())
+		return loaded.findOfficeMove(t.Context(), w.service.newSeating(loaded, "review", w.service.People), *w.Review())
 	}, func(w *workplace) {
-		w.stage("review").Silence = procedure.Noted
-		w.stage("review").Seat.Role, w.review().Holder = post.Role, head
+		w.Stage("review").Silence = procedure.Noted
+		w.Stage("review").Seat.Role, w.Review().Holder = post.Role, head
 	})
 
 	rule.gives(nil, "the post is still vacant")
 	rule.gives(&post, "somebody is appointed", appointed)
-	rule.gives(nil, "he is a party", appointed, func(w *workplace) { w.nameParty(procedure.Party{User: "wang"}) })
-	rule.gives(nil, "the task was handed to the head", appointed, func(w *workplace) { w.review().Seat = &post })
-	rule.gives(nil, "the head is asked by name", appointed, func(w *workplace) { w.review().Holder.User = "zhao" })
+	rule.gives(nil, "he is a party", appointed, func(w *workplace) { w.NameParty(procedure.Party{User: "wang"}) })
+	rule.gives(nil, "the task was handed to the head", appointed, func(w *workplace) { w.Review().Seat = &post })
+	rule.gives(nil, "the head is asked by name", appointed, func(w *workplace) { w.Review().Holder.User = "zhao" })
 	rule.gives(nil, "no task of the stage falls to a head", appointed, func(w *workplace) {
-		w.stage("review").Silence = procedure.Duty
+		w.Stage("review").Silence = procedure.Duty
 	})
 	rule.gives(new(post.InRole(procedure.StreetOffice)), "a street answers a refusal", func(w *workplace) {
-		w.grant.Refuses, w.stage("review").Seat.Role = true, procedure.DepartmentClerk
+		w.Grant.Refuses, w.Stage("review").Seat.Role = true, procedure.DepartmentClerk
 	})
 
 	names := func(role procedure.Role) func(w *workplace) {
 		return func(w *workplace) {
-			review := w.stage("review")
+			review := w.Stage("review")
 			review.Seat.Where = procedure.AtTarget
 			review.Options = append(review.Options, procedure.Option{To: &procedure.Addressee{Role: role}})
 		}
@@ -113,5 +119,5 @@ func TestASuccessorTakesOverFromTheHead(t *testing.T) {
 	rule.gives(&post, "answers name only the post", appointed, names(post.Role))
 	rule.gives(nil, "an answer may have named the head", appointed, names(post.Role), names(head.Role))
 	rule.gives(nil, "an answer may have named another post", appointed, names(post.Role), names(procedure.StreetOffice))
-	rule.gives(nil, "the post has a task of its own", appointed, func(w *workplace) { w.open("review", post) })
+	rule.gives(nil, "the post has a task of its own", appointed, func(w *workplace) { w.Open("review", post) })
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/payments/money"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
@@ -18,15 +19,15 @@ import (
 // newPayer returns a workplace in which li is about to pay the 2,000 元 for which sun has applied.
 func newPayer() *workplace {
 	w := newWorkplace()
-	w.grant.Amounts = []string{"amount"}
+	w.Grant.Amounts = []string{"amount"}
 
-	w.stage("review").Options = []procedure.Option{{Answer: procedure.Paid, Effect: procedure.Forward}}
-	w.review().Options = w.stage("review").Options
+	w.Stage("review").Options = []procedure.Option{{Answer: procedure.Paid, Effect: procedure.Forward}}
+	w.Review().Options = w.Stage("review").Options
 	return w
 }
 
 // approvedBy records that a user has approved the amount as the street's head.
-func (w *workplace) approvedBy(user string) { w.agreed(w.open("decide", streetHead()), user) }
+func (w *workplace) approvedBy(user string) { w.Agreed(w.Open("decide", casestest.StreetHead()), user) }
 
 func TestADoubtfulPaymentIsRecordedAndOthersAreTold(t *testing.T) {
 	t.Parallel()
@@ -46,13 +47,13 @@ func TestADoubtfulPaymentIsRecordedAndOthersAreTold(t *testing.T) {
 			name:   "the superior is told of one that nobody has approved",
 			change: func(*workplace) {},
 			doubts: []string{money.CodeUnapproved},
-			told:   []procedure.Holder{streetHead()},
+			told:   []procedure.Holder{casestest.StreetHead()},
 		},
 		{
 			name: "a payer who has approved it himself is not the one who is told",
 			change: func(w *workplace) {
-				w.dismiss("zhao")
-				w.appoint("li", "street", procedure.StreetHead)
+				w.Dismiss("zhao")
+				w.Appoint("li", "street", procedure.StreetHead)
 				w.approvedBy("li")
 			},
 			doubts: []string{money.CodeOwnApproval},
@@ -61,13 +62,13 @@ func TestADoubtfulPaymentIsRecordedAndOthersAreTold(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			w := newPayer()
-			w.appoint("feng", "district", procedure.GovernmentOffice)
+			w.Appoint("feng", "district", procedure.GovernmentOffice)
 			c.change(w)
 
-			_, err := w.act(t, "li", w.review(), TaskAction{Action: procedure.ActAnswer, Answer: procedure.Paid})
+			_, err := w.act(t, "li", w.Review(), TaskAction{Action: procedure.ActAnswer, Answer: procedure.Paid})
 
 			require.NoError(t, err)
-			payment := w.stored["key"]
+			payment := w.Stored["key"]
 			codes := slicex.Map(payment.Warnings, func(f procedure.Finding) string { return f.Code })
 			assert.ElementsMatch(t, c.doubts, codes)
 			assert.ElementsMatch(t, c.told, payment.ToldOfPayment)
@@ -87,12 +88,12 @@ func TestAStoredDoubtQuotesNoPrivateAmount(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			w := newPayer()
-			w.grant.UI = []byte(c.ui)
+			w.Grant.UI = []byte(c.ui)
 
-			_, err := w.act(t, "li", w.review(), TaskAction{Action: procedure.ActAnswer, Answer: procedure.Paid})
+			_, err := w.act(t, "li", w.Review(), TaskAction{Action: procedure.ActAnswer, Answer: procedure.Paid})
 
 			require.NoError(t, err)
-			doubts := w.stored["key"].Warnings
+			doubts := w.Stored["key"].Warnings
 			require.Len(t, doubts, 1)
 			assert.Equal(t, c.isQuoted, strings.Contains(doubts[0].Message, "2,000"), doubts[0].Message)
 		})
@@ -110,8 +111,8 @@ func TestWhenAPayerIsWarnedOnHisPage(t *testing.T) {
 		}
 		return codes, err
 	}, func(w *workplace) {
-		w.grant.Amounts = []string{"amount"}
-		w.stage("review").Options = []procedure.Option{{Answer: procedure.Paid, Effect: procedure.Forward}}
+		w.Grant.Amounts = []string{"amount"}
+		w.Stage("review").Options = []procedure.Option{{Answer: procedure.Paid, Effect: procedure.Forward}}
 	})
 	approvedByPayer := func(w *workplace) { w.approvedBy("li") }
 
@@ -119,11 +120,11 @@ func TestWhenAPayerIsWarnedOnHisPage(t *testing.T) {
 	rule.gives(nil, "the head has", func(w *workplace) { w.approvedBy("zhao") })
 	rule.gives([]string{money.CodeOwnApproval}, "only the payer has", approvedByPayer)
 	rule.gives(nil, "he only reads the task of another payer", approvedByPayer, func(w *workplace) {
-		w.review().Holder = streetHead()
+		w.Review().Holder = casestest.StreetHead()
 	})
-	rule.gives(nil, "his task has ended", approvedByPayer, func(w *workplace) { w.review().State = record.TaskClosed })
-	rule.gives(nil, "the stage does not pay", func(w *workplace) { w.stage("review").Options = nil })
-	rule.gives(nil, "the form has no money", func(w *workplace) { w.grant.Amounts = nil })
+	rule.gives(nil, "his task has ended", approvedByPayer, func(w *workplace) { w.Review().State = record.TaskClosed })
+	rule.gives(nil, "the stage does not pay", func(w *workplace) { w.Stage("review").Options = nil })
+	rule.gives(nil, "the form has no money", func(w *workplace) { w.Grant.Amounts = nil })
 }
 
 func TestOnlyThePayersOwnPaymentIsDoubted(t *testing.T) {
@@ -141,13 +142,13 @@ func TestOnlyThePayersOwnPaymentIsDoubted(t *testing.T) {
 		{"the opinion of an added signer", procedure.ActAnswer, procedure.Paid, "before", 0},
 	} {
 		w := newPayer()
-		w.review().Added = test.added
+		w.Review().Added = test.added
 		loaded := w.load(t, "li")
 		var answer Prepared
 		answer.Command.Action, answer.Command.Answer = test.action, test.answer
 		answer.Command.Actor = loaded.Who.Actor()
 
-		require.NoError(t, w.service.addPaymentDoubts(t.Context(), loaded, *w.review(), &answer))
+		require.NoError(t, w.service.addPaymentDoubts(t.Context(), loaded, *w.Review(), &answer))
 
 		assert.Len(t, answer.Input.warnings, test.doubts, test.name)
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
@@ -50,23 +51,23 @@ func (s *preparationStore) DeletePreparation(_ context.Context, id string) error
 }
 
 func (*preparationStore) Visible(context.Context, record.Scope, []string) (map[string]bool, error) {
-	return map[string]bool{grantNumber: true}, nil
+	return map[string]bool{casestest.GrantNumber: true}, nil
 }
 
 // answerIsPrepared gives the street two assistants, he and lin. The first has prepared the office's answer.
 func answerIsPrepared(w *workplace) {
-	w.appoint("he", "street", procedure.Assistant)
-	w.appoint("lin", "street", procedure.Assistant)
+	w.Appoint("he", "street", procedure.Assistant)
+	w.Appoint("lin", "street", procedure.Assistant)
 	store := &preparationStore{Reader: w.service.Reader, Drafts: w.service.Drafts}
 	store.all = []record.Preparation{{
-		ID:      preparationID(w.review().ID),
+		ID:      preparationID(w.Review().ID),
 		Version: 3,
 		State:   record.PreparationWaiting,
 		Unit:    "street",
 		Role:    procedure.StreetOffice,
 		Kind:    "grant",
-		Case:    grantNumber,
-		Task:    w.review().ID,
+		Case:    casestest.GrantNumber,
+		Task:    w.Review().ID,
 		By:      "he",
 		ByName:  "he",
 		Content: record.PreparedContent{Answer: procedure.Agree, Opinion: "拟同意"},
@@ -89,15 +90,15 @@ func TestWhoReadsAPreparation(t *testing.T) {
 	t.Parallel()
 	authorMovesTo := func(unit string, role procedure.Role) func(*workplace) {
 		return func(w *workplace) {
-			w.dismiss("he")
-			w.appoint("he", unit, role)
+			w.Dismiss("he")
+			w.Appoint("he", unit, role)
 		}
 	}
 	returned := preparationIs(record.PreparationReturned)
 	rule := serviceRuleOf(t, func(w *workplace) ([]string, error) {
 		return slicex.Filter([]string{"he", "lin", "li", "zhao"}, func(user string) bool {
-			_, err := w.service.Preparation(w.as(t, user), w.prepared().ID)
-			return refusalCode(t, err) == accepted
+			_, err := w.service.Preparation(w.As(t, user), w.prepared().ID)
+			return casestest.RefusalCode(t, err) == casestest.Accepted
 		}), nil
 	}, answerIsPrepared)
 
@@ -111,7 +112,7 @@ func TestWhoReadsAPreparation(t *testing.T) {
 func TestWhenAPreparedAnswerLeavesTheWorkbench(t *testing.T) {
 	t.Parallel()
 	rule := serviceRuleOf(t, func(w *workplace) (bool, error) {
-		desk, err := w.service.PreparationDesk(w.as(t, "he"))
+		desk, err := w.service.PreparationDesk(w.As(t, "he"))
 		require.NoError(t, err)
 		for _, item := range desk.Items {
 			assert.Zero(t, item.Content, "a list has no contents")
@@ -121,7 +122,7 @@ func TestWhenAPreparedAnswerLeavesTheWorkbench(t *testing.T) {
 
 	rule.gives(false, "its task is open")
 	rule.gives(true, "its task is answered", reviewIsDone)
-	rule.gives(true, "its task has moved", func(w *workplace) { w.review().Holder = streetHead() })
+	rule.gives(true, "its task has moved", func(w *workplace) { w.Review().Holder = casestest.StreetHead() })
 	rule.gives(false, "it was the answer", reviewIsDone, preparationIs(record.PreparationSubmitted))
 	rule.gives(false, "a filing has no task", func(w *workplace) { w.prepared().Task = "" })
 }
@@ -130,9 +131,9 @@ func TestWhichTasksAnAssistantIsOffered(t *testing.T) {
 	t.Parallel()
 	unprepared := func(w *workplace) { w.prepared().Task = "G-1.9" }
 	returned := preparationIs(record.PreparationReturned)
-	asksPhone := func(w *workplace) { w.stage("review").Asks = []string{"phone"} }
+	asksPhone := func(w *workplace) { w.Stage("review").Asks = []string{"phone"} }
 	rule := serviceRuleOf(t, func(w *workplace) (bool, error) {
-		tasks, err := w.service.preparableTasks(w.as(t, "he"))
+		tasks, err := w.service.preparableTasks(w.As(t, "he"))
 		return len(tasks) == 1, err
 	}, answerIsPrepared)
 
@@ -142,10 +143,10 @@ func TestWhichTasksAnAssistantIsOffered(t *testing.T) {
 	rule.gives(true, "one that was returned to another", returned, func(w *workplace) { w.prepared().By = "lin" })
 	rule.gives(true, "one that is open again", preparationIs(record.PreparationSubmitted))
 	rule.gives(false, "an answered one", unprepared, reviewIsDone)
-	rule.gives(false, "one that names a person", unprepared, func(w *workplace) { w.review().Holder.User = "li" })
-	rule.gives(false, "one of another unit", unprepared, func(w *workplace) { w.review().Holder.Unit = "bureau" })
-	rule.gives(false, "one of a case that he does not see", unprepared, func(w *workplace) { w.review().Case = "G-2" })
-	rule.gives(false, "his own", unprepared, func(w *workplace) { w.appoint("he", "street", procedure.StreetOffice) })
+	rule.gives(false, "one that names a person", unprepared, func(w *workplace) { w.Review().Holder.User = "li" })
+	rule.gives(false, "one of another unit", unprepared, func(w *workplace) { w.Review().Holder.Unit = "bureau" })
+	rule.gives(false, "one of a case that he does not see", unprepared, func(w *workplace) { w.Review().Case = "G-2" })
+	rule.gives(false, "his own", unprepared, func(w *workplace) { w.Appoint("he", "street", procedure.StreetOffice) })
 	rule.gives(true, "one that asks a public field", unprepared, asksPhone)
 	rule.gives(false, "one that asks a private field", unprepared, asksPhone,
 		withLayout(`{"only":{"phone":["review"]}}`))
@@ -155,13 +156,13 @@ func TestWhoWithdrawsAPreparation(t *testing.T) {
 	t.Parallel()
 	by := func(user string) workplaceRule[string] {
 		return serviceRuleOf(t, func(w *workplace) (string, error) {
-			err := w.service.WithdrawPreparation(w.as(t, user), w.prepared().ID)
+			err := w.service.WithdrawPreparation(w.As(t, user), w.prepared().ID)
 			assert.Equal(t, err == nil, len(w.preparations()) == 0, "it is deleted unless that is refused")
-			return refusalCode(t, err), nil
+			return casestest.RefusalCode(t, err), nil
 		}, answerIsPrepared)
 	}
 
-	by("he").gives(accepted, "its author")
+	by("he").gives(casestest.Accepted, "its author")
 	by("he").gives("preparation.submitted", "not after it is signed", preparationIs(record.PreparationSubmitted))
 	by("li").gives("preparation.not_own", "not its signer")
 	by("lin").gives("preparation.not_found", "not another assistant")
@@ -172,19 +173,19 @@ func TestWhoReturnsAPreparation(t *testing.T) {
 	by := func(user, reason string) workplaceRule[string] {
 		return serviceRuleOf(t, func(w *workplace) (string, error) {
 			want := *w.prepared()
-			err := w.service.ReturnPreparation(w.as(t, user), want.ID, reason)
+			err := w.service.ReturnPreparation(w.As(t, user), want.ID, reason)
 			if err == nil {
 				want.State = record.PreparationReturned
 				want.Signer = user
 				want.Reason = "请补依据"
-				want.At = w.now
+				want.At = w.Now
 			}
 			assert.Equal(t, want, *w.prepared())
-			return refusalCode(t, err), nil
+			return casestest.RefusalCode(t, err), nil
 		}, answerIsPrepared)
 	}
 
-	by("li", " 请补依据 ").gives(accepted, "its signer")
+	by("li", " 请补依据 ").gives(casestest.Accepted, "its signer")
 	by("li", " ").gives("opinion.required", "not without a reason")
 	by("he", "请补依据").gives("preparation.not_signer", "not its author")
 	by("li", "请补依据").gives("preparation.not_signer", "not after he has signed his own",
@@ -199,24 +200,27 @@ func TestWhoPreparesAnAnswer(t *testing.T) {
 	by := func(user string, action TaskAction) workplaceRule[string] {
 		return serviceRuleOf(t, func(w *workplace) (string, error) {
 			want := *w.prepared()
-			_, err := w.service.PrepareAnswer(w.as(t, user), w.review().ID, action)
+			_, err := w.service.PrepareAnswer(w.As(t, user), w.Review().ID, action)
 			if err == nil {
 				want.State = record.PreparationWaiting
 				want.By = user
 				want.ByName = user
-				want.At = w.now
+				want.At = w.Now
 				want.Title = "补助：review"
 				want.Content = record.PreparedContent{Answer: procedure.Object, Opinion: "拟不同意"}
 			}
 			assert.Equal(t, []record.Preparation{want}, w.preparations())
-			assert.Empty(t, w.sent, "the case learns nothing of it")
-			return refusalCode(t, err), nil
-		}, answerIsPrepared, func(w *workplace) { w.review().CaseTitle = "补助" })
+			assert.Empty(t, w.Sent, "the case learns nothing of it")
+			return casestest.RefusalCode(t, err), nil
+		}, answerIsPrepared, func(w *workplace) { w.Review().CaseTitle = "补助" })
 	}
 
-	by("he", objection).gives(accepted, "an assistant replaces his own")
+	by("he", objection).gives(casestest.Accepted, "an assistant replaces his own")
 	by("lin", objection).gives("preparation.taken", "not another's that waits")
-	by("lin", objection).gives(accepted, "but one that was returned", preparationIs(record.PreparationReturned))
+	by(
+		"lin",
+		objection,
+	).gives(casestest.Accepted, "but one that was returned", preparationIs(record.PreparationReturned))
 	by("zhao", objection).gives("preparation.not_assistant", "another post prepares nothing")
 	by("he", transferTo(Target{})).gives("preparation.action", "a transfer is not prepared")
 	by("he", withFields).gives("preparation.action", "nor are extra fields")
@@ -228,16 +232,16 @@ func TestASignedPreparationNamesItsAuthorAndIsErased(t *testing.T) {
 		return serviceRuleOf(t, func(w *workplace) (string, error) {
 			want, answer := *w.prepared(), agreement()
 			answer.Preparation = &PreparationRef{ID: want.ID, Version: version}
-			if _, err := w.act(t, "li", w.review(), answer); err != nil {
-				return refusalCode(t, err), nil
+			if _, err := w.act(t, "li", w.Review(), answer); err != nil {
+				return casestest.RefusalCode(t, err), nil
 			}
 
 			want.State = record.PreparationSubmitted
 			want.Signer = "li"
-			want.At = w.now
+			want.At = w.Now
 			want.Content = record.PreparedContent{}
 			assert.Equal(t, want, *w.prepared())
-			return "prepared by " + w.sent[0].Actor.Preparer, nil
+			return "prepared by " + w.Sent[0].Actor.Preparer, nil
 		}, answerIsPrepared)
 	}
 
@@ -252,8 +256,8 @@ func TestWhichPreparedFilingsAreRefused(t *testing.T) {
 	files := func(user string, version int64) workplaceRule[string] {
 		return serviceRuleOf(t, func(w *workplace) (string, error) {
 			in := CaseInput{Kind: "grant", Preparation: &PreparationRef{ID: w.prepared().ID, Version: version}}
-			_, err := w.service.startPrepared(w.as(t, user), idempotency.Call{User: user}, in)
-			return refusalCode(t, err), nil
+			_, err := w.service.startPrepared(w.As(t, user), idempotency.Call{User: user}, in)
+			return casestest.RefusalCode(t, err), nil
 		}, answerIsPrepared, func(w *workplace) { w.prepared().Task = "" })
 	}
 	const unknown = "preparation.not_found"
@@ -268,7 +272,7 @@ func TestWhichPreparedFilingsAreRefused(t *testing.T) {
 func TestWhenTheSignerIsShownAPreparedAnswer(t *testing.T) {
 	t.Parallel()
 	rule := serviceRuleOf(t, func(w *workplace) (string, error) {
-		view, err := w.service.loadPreparedAnswer(w.as(t, "li"), w.load(t, "li"), *w.review())
+		view, err := w.service.loadPreparedAnswer(w.As(t, "li"), w.load(t, "li"), *w.Review())
 		if view == nil {
 			return "", err
 		}
@@ -279,7 +283,7 @@ func TestWhenTheSignerIsShownAPreparedAnswer(t *testing.T) {
 	rule.gives(`{"amount":1}`, "while it waits")
 	rule.gives(`{"amount":1,"phone":"5550100"}`, "with what its author could not read", phoneWasHidden)
 	rule.gives(`{"amount":1}`, "unless he cannot either", phoneWasHidden, withLayout(`{"only":{"phone":["decide"]}}`))
-	rule.gives("", "not after the task was handed to him by name", func(w *workplace) { w.review().Holder.User = "li" })
+	rule.gives("", "not after the task was handed to him by name", func(w *workplace) { w.Review().Holder.User = "li" })
 	rule.gives("", "not his own that is signed", preparationIs(record.PreparationSubmitted), func(w *workplace) {
 		w.prepared().By = "li"
 	})
@@ -288,7 +292,7 @@ func TestWhenTheSignerIsShownAPreparedAnswer(t *testing.T) {
 func TestANewPreparationClearsOnlyTheObsoleteOnes(t *testing.T) {
 	t.Parallel()
 	rule := serviceRuleOf(t, func(w *workplace) (int, error) {
-		_, err := w.service.saveForSigner(w.as(t, "he"), record.Preparation{ID: "filing", Kind: "grant"})
+		_, err := w.service.saveForSigner(w.As(t, "he"), record.Preparation{ID: "filing", Kind: "grant"})
 		return len(w.preparations()), err
 	}, answerIsPrepared)
 
@@ -303,12 +307,12 @@ func TestWhatAnAssistantCannotReadKeepsItsStoredValue(t *testing.T) {
 	withLayout(`{"only":{"phone":["review"]}}`)(w)
 	loaded := w.load(t, "he")
 
-	form, hidden, err := w.service.restoreHiddenFields(t.Context(), loaded, *w.review(), []byte(`{"phone":"1"}`))
+	form, hidden, err := w.service.restoreHiddenFields(t.Context(), loaded, *w.Review(), []byte(`{"phone":"1"}`))
 	require.NoError(t, err)
 	assert.JSONEq(t, `{"phone":"5550100"}`, string(form))
 	assert.Equal(t, []string{"phone"}, hidden)
 
-	form, _, err = w.service.restoreHiddenFields(t.Context(), loaded, *w.review(), nil)
+	form, _, err = w.service.restoreHiddenFields(t.Context(), loaded, *w.Review(), nil)
 	require.NoError(t, err)
 	assert.Empty(t, form, "an answer without a form gets none")
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 )
@@ -30,27 +31,27 @@ func TestWhoReadsAnObjectionAndWhoLearnsItsAuthor(t *testing.T) {
 			name: "an investigator who is a party reads neither",
 			user: "li",
 			change: func(w *workplace) {
-				w.nameParty(procedure.Party{User: "li"})
+				w.NameParty(procedure.Party{User: "li"})
 			},
 		},
 		{
 			name: "an auditor who is a party reads neither",
 			user: "zhou",
 			change: func(w *workplace) {
-				w.nameParty(procedure.Party{User: "zhou"})
+				w.NameParty(procedure.Party{User: "zhou"})
 			},
 		},
 		{
 			name:      "an added signer reads only the text",
 			user:      "li",
-			change:    func(w *workplace) { w.review().Added = "before" },
+			change:    func(w *workplace) { w.Review().Added = "before" },
 			readsText: true,
 		},
 		{
 			name: "the clerk who took it down reads both",
 			user: "zhao",
 			change: func(w *workplace) {
-				w.events[len(w.events)-1].Actor = procedure.Actor{
+				w.Events[len(w.Events)-1].Actor = procedure.Actor{
 					User: "zhao",
 					Unit: "street",
 					Role: procedure.StreetHead,
@@ -62,16 +63,16 @@ func TestWhoReadsAnObjectionAndWhoLearnsItsAuthor(t *testing.T) {
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			w := newWorkplace()
-			w.grant.Investigations = []string{"review"}
-			w.appoint("zhou", "district", procedure.Auditor)
+			w.Grant.Investigations = []string{"review"}
+			w.Appoint("zhou", "district", procedure.Auditor)
 			objection := ObjectionWords{Text: "他有两套房", Who: "邻居"}
 			words, err := json.Marshal(map[string]ObjectionWords{procedure.ObjectionField: objection})
 			require.NoError(t, err)
-			w.stored["objection"] = record.Command{Fields: words}
-			w.log(procedure.ObjectionRaised, procedure.ResidentOf(""), procedure.Objected{No: 1}).Command = "objection"
+			w.Stored["objection"] = record.Command{Fields: words}
+			w.Log(procedure.ObjectionRaised, procedure.ResidentOf(""), procedure.Objected{No: 1}).Command = "objection"
 			test.change(w)
 
-			objections, err := w.service.CaseObjections(w.as(t, test.user), grantNumber)
+			objections, err := w.service.CaseObjections(w.As(t, test.user), casestest.GrantNumber)
 
 			require.NoError(t, err)
 			require.Len(t, objections.Items, 1)
@@ -84,20 +85,20 @@ func TestWhoReadsAnObjectionAndWhoLearnsItsAuthor(t *testing.T) {
 func TestOnlyThoseWhoReadEveryFieldExportACase(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct{ name, user, want string }{
-		{"the applicant exports it", "sun", accepted},
-		{"the stage that checks the private field does", "li", accepted},
-		{"an auditor does", "zhou", accepted},
+		{"the applicant exports it", "sun", casestest.Accepted},
+		{"the stage that checks the private field does", "li", casestest.Accepted},
+		{"an auditor does", "zhou", casestest.Accepted},
 		{"another post does not", "zhao", "archive.hidden"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			w := newWorkplace()
-			w.grant.UI = []byte(`{"only":{"phone":["review"]}}`)
-			w.appoint("zhou", "district", procedure.Auditor)
+			w.Grant.UI = []byte(`{"only":{"phone":["review"]}}`)
+			w.Appoint("zhou", "district", procedure.Auditor)
 
-			export, err := w.service.Exportable(w.as(t, c.user), grantNumber)
+			export, err := w.service.Exportable(w.As(t, c.user), casestest.GrantNumber)
 
-			require.Equal(t, c.want, refusalCode(t, err))
-			if c.want == accepted {
+			require.Equal(t, c.want, casestest.RefusalCode(t, err))
+			if c.want == casestest.Accepted {
 				assert.Equal(t, []string{"phone"}, export.Private)
 				assert.Empty(t, export.Omitted)
 			}
@@ -109,30 +110,30 @@ func TestOnlyThoseWhoReadEveryFieldExportACase(t *testing.T) {
 func TestWhoPrintsTheSlipOfAResident(t *testing.T) {
 	t.Parallel()
 	unchanged := func(*workplace) {}
-	vacant := func(w *workplace) { w.dismiss("sun") }
+	vacant := func(w *workplace) { w.Dismiss("sun") }
 	for _, test := range []struct {
 		name   string
 		user   string
 		change func(*workplace)
 		want   string
 	}{
-		{name: "the post that entered the case does", user: "sun", change: unchanged, want: accepted},
+		{name: "the post that entered the case does", user: "sun", change: unchanged, want: casestest.Accepted},
 		{name: "the handling post does not", user: "li", change: unchanged, want: "slip.not_filer"},
-		{name: "it does if the entering post is vacant", user: "li", change: vacant, want: accepted},
+		{name: "it does if the entering post is vacant", user: "li", change: vacant, want: casestest.Accepted},
 		{
 			name: "it does if that post's only account is disabled",
 			user: "li",
 			change: func(w *workplace) {
-				w.disabled = []string{"sun"}
+				w.Disabled = []string{"sun"}
 			},
-			want: accepted,
+			want: casestest.Accepted,
 		},
 		{
 			name: "it does not if a field is hidden from it",
 			user: "li",
 			change: func(w *workplace) {
 				vacant(w)
-				w.grant.UI = []byte(`{"only":{"phone":["decide"]}}`)
+				w.Grant.UI = []byte(`{"only":{"phone":["decide"]}}`)
 			},
 			want: "slip.not_filer",
 		},
@@ -141,8 +142,8 @@ func TestWhoPrintsTheSlipOfAResident(t *testing.T) {
 			name: "a party in the entering post does not",
 			user: "wang",
 			change: func(w *workplace) {
-				w.appoint("wang", "bureau", procedure.DepartmentClerk)
-				w.nameParty(procedure.Party{User: "wang"})
+				w.Appoint("wang", "bureau", procedure.DepartmentClerk)
+				w.NameParty(procedure.Party{User: "wang"})
 			},
 			want: "slip.not_filer",
 		},
@@ -150,26 +151,26 @@ func TestWhoPrintsTheSlipOfAResident(t *testing.T) {
 			name: "nobody replaces the code of a resident who filed online",
 			user: "li",
 			change: func(w *workplace) {
-				w.kase.InitiatorRole = procedure.Resident
+				w.Case.InitiatorRole = procedure.Resident
 			},
 			want: "slip.none",
 		},
 		{
 			name:   "an internal case has no slip",
 			user:   "sun",
-			change: func(w *workplace) { w.grant.Public = false },
+			change: func(w *workplace) { w.Grant.Public = false },
 			want:   "slip.none",
 		},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			w := newWorkplace()
-			w.grant.Public = true
+			w.Grant.Public = true
 			test.change(w)
-			ctx := w.as(t, test.user)
-			loaded, err := w.service.Load(ctx, grantNumber)
+			ctx := w.As(t, test.user)
+			loaded, err := w.service.Load(ctx, casestest.GrantNumber)
 			require.NoError(t, err)
 
-			assert.Equal(t, test.want, refusalCode(t, w.service.MayIssueSlip(ctx, loaded)))
+			assert.Equal(t, test.want, casestest.RefusalCode(t, w.service.MayIssueSlip(ctx, loaded)))
 		})
 	}
 }

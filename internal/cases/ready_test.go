@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 )
@@ -34,14 +35,14 @@ func TestTheSystemEndsATaskOnlyIfItsWorkIsDone(t *testing.T) {
 		{
 			name: "it leaves a stage that does not declare this",
 			change: func(w *workplace) {
-				w.stage("review").EndsWhenReady = false
+				w.Stage("review").EndsWhenReady = false
 			},
 			ends: false,
 		},
 		{
 			name: "it leaves a stage that waits for a prompt",
 			change: func(w *workplace) {
-				w.stage("review").EndsOnlyIfPrompted = true
+				w.Stage("review").EndsOnlyIfPrompted = true
 			},
 			ends: false,
 		},
@@ -62,46 +63,46 @@ func TestTheSystemEndsATaskOnlyIfItsWorkIsDone(t *testing.T) {
 		{
 			name: "it leaves an answer that needs an opinion",
 			change: func(w *workplace) {
-				w.stage("review").Options[0].Opinion = true
+				w.Stage("review").Options[0].Opinion = true
 			},
 			ends: false,
 		},
 		{
 			name:   "it leaves the advice of an added signer",
-			change: func(w *workplace) { w.review().Added = "before" },
+			change: func(w *workplace) { w.Review().Added = "before" },
 			ends:   false,
 		},
 		{
 			name: "it leaves a task that waits for such advice",
 			change: func(w *workplace) {
-				w.review().State = record.TaskBlocked
+				w.Review().State = record.TaskBlocked
 			},
 			ends: false,
 		},
 		{
 			name: "it waits while somebody decides whether the case goes on",
 			change: func(w *workplace) {
-				w.stage("decide").Interrupts = true
-				w.open("decide", streetHead())
+				w.Stage("decide").Interrupts = true
+				w.Open("decide", casestest.StreetHead())
 			},
 			ends: false,
 		},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			w := newWorkplace()
-			review := w.stage("review")
+			review := w.Stage("review")
 			review.EndsWhenReady, review.Options = true, review.Options[:1]
 			test.change(w)
 
-			w.service.EndTasksUnprompted(t.Context(), grantNumber)
+			w.service.EndTasksUnprompted(t.Context(), casestest.GrantNumber)
 
 			if !test.ends {
-				assert.Empty(t, w.sent)
+				assert.Empty(t, w.Sent)
 				return
 			}
-			require.Len(t, w.sent, 1)
-			assert.Equal(t, procedure.Agree, w.sent[0].Answer)
-			assert.Equal(t, procedure.SystemEngine, w.sent[0].Actor, "no person is named for what the system does")
+			require.Len(t, w.Sent, 1)
+			assert.Equal(t, procedure.Agree, w.Sent[0].Answer)
+			assert.Equal(t, procedure.SystemEngine, w.Sent[0].Actor, "no person is named for what the system does")
 		})
 	}
 }

@@ -16,10 +16,10 @@ func TestThePlanOfAFilingNamesWhoReplacesTheApplicant(t *testing.T) {
 	})
 
 	rule.gives("（"+procedure.StreetOffice.Title()+"应当回避）", "he is the post's only holder")
-	rule.gives("", "a colleague can act", func(w *workplace) { w.appoint("wang", "street", procedure.StreetOffice) })
-	rule.gives("", "nobody above can", func(w *workplace) { w.dismiss("zhao") })
-	rule.gives("", "he is chosen later", func(w *workplace) { w.stage("review").Seat.Where = procedure.AtTarget })
+	rule.gives("", "a colleague can act", func(w *workplace) { w.Appoint("wang", "street", procedure.StreetOffice) })
+	rule.gives("", "nobody above can", func(w *workplace) { w.Dismiss("zhao") })
+	rule.gives("", "he is chosen later", func(w *workplace) { w.Stage("review").Seat.Where = procedure.AtTarget })
 	rule.gives("", "he files by his office", func(w *workplace) {
-		w.grant.ExOfficio = []procedure.Role{procedure.DepartmentClerk}
+		w.Grant.ExOfficio = []procedure.Role{procedure.DepartmentClerk}
 	})
 }

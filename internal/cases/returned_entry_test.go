@@ -45,12 +45,12 @@ func TestAReturnedTaskGetsBackTheFieldsThatItWouldAskAnew(t *testing.T) {
 	t.Parallel()
 	rule := serviceRuleOf(t, func(w *workplace) (string, error) {
 		loaded := w.load(t, "li")
-		fields, err := w.service.loadReturnedFields(t.Context(), loaded, *w.review())
+		fields, err := w.service.loadReturnedFields(t.Context(), loaded, *w.Review())
 		return string(fields), err
 	}, func(w *workplace) {
-		w.stage("review").Editing = procedure.Editing{EditsForm: true, Asks: []string{"amount"}, Anew: true}
+		w.Stage("review").Editing = procedure.Editing{EditsForm: true, Asks: []string{"amount"}, Anew: true}
 	})
 
 	rule.gives(`{"amount":200000}`, "those of its stage")
-	rule.gives("", "the stage keeps its values anyway", func(w *workplace) { w.stage("review").Anew = false })
+	rule.gives("", "the stage keeps its values anyway", func(w *workplace) { w.Stage("review").Anew = false })
 }

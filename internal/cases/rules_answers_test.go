@@ -29,11 +29,11 @@ func TestAnOpenTaskOfAGrownStageOffersItsPresentAnswers(t *testing.T) {
 func TestAnOpenTaskOffersNoReplacedAnswer(t *testing.T) {
 	t.Parallel()
 	w := newWorkplace()
-	answer := w.review().Options[0].Answer
-	w.stage("review").Options[0].Replaced = true
-	stored := []record.Task{*w.review()}
+	answer := w.Review().Options[0].Answer
+	w.Stage("review").Options[0].Replaced = true
+	stored := []record.Task{*w.Review()}
 
-	offered := withTodaysAnswers(w.grant, stored)[0].Options
+	offered := withTodaysAnswers(w.Grant, stored)[0].Options
 
 	require.Equal(t, stored[0].Options[1:], offered)
 	require.Equal(t, answer, stored[0].Options[0].Answer, "the stored task is unchanged")

@@ -10,7 +10,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/procedure"
@@ -31,7 +30,7 @@ type sample struct {
 
 func newSample() *sample {
 	s := &sample{}
-	s.Now = inOctober(15).Start().Add(9 * time.Hour)
+	s.Now = casestest.InOctober(15).Start().Add(9 * time.Hour)
 	s.Case = record.Case{
 		Kind:          "grant",
 		State:         procedure.Running,
@@ -68,7 +67,7 @@ func newSample() *sample {
 			Sign:     stage.Sign,
 			Options:  stage.Options,
 			Holder:   procedure.Holder{Unit: "street", Role: stage.Seat.Role},
-			OpenedAt: inOctober(12).Start(),
+			OpenedAt: casestest.InOctober(12).Start(),
 		})
 	}
 	s.stage = &s.Proc.Stages[0]
@@ -84,8 +83,6 @@ func newSample() *sample {
 	s.slip = &s.slips[0]
 	return s
 }
-
-func inOctober(day int) calendar.Date { return calendar.Date{Year: 2026, Month: 10, Day: day} }
 
 // sampleRule is the table of one rule.
 type sampleRule[T any] struct {
@@ -219,4 +216,4 @@ func caseIs(state procedure.CaseState) func(*sample) {
 }
 
 // noonOf returns noon of a day of October 2026.
-func noonOf(day int) time.Time { return inOctober(day).Start().Add(12 * time.Hour) }
+func noonOf(day int) time.Time { return casestest.InOctober(day).Start().Add(12 * time.Hour) }

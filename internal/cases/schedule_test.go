@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
@@ -62,9 +63,16 @@ func TestOnWhichDayAStageHasEnded(t *testing.T) {
 	var election procedure.Procedure
 	election.Board = procedure.Elections
 
-	assert.Equal(t, map[string]calendar.Date{"": inOctober(8), "answered": inOctober(10), "dropped": inOctober(12)},
-		stageEndDays(procedure.Procedure{}, filed, record.Desk{Stages: stages}))
-	assert.Equal(t, map[string]calendar.Date{"": inOctober(8), "answered": inOctober(10)},
+	assert.Equal(
+		t,
+		map[string]calendar.Date{
+			"":         casestest.InOctober(8),
+			"answered": casestest.InOctober(10),
+			"dropped":  casestest.InOctober(12),
+		},
+		stageEndDays(procedure.Procedure{}, filed, record.Desk{Stages: stages}),
+	)
+	assert.Equal(t, map[string]calendar.Date{"": casestest.InOctober(8), "answered": casestest.InOctober(10)},
 		stageEndDays(election, filed, record.Desk{Stages: stages}), "in an election a round needs an answer")
 }
 
@@ -77,21 +85,29 @@ func TestAStageEndsOnTheRealDayOfItsLastRound(t *testing.T) {
 		desk.Tasks = append(desk.Tasks,
 			record.Task{Stage: stage, Round: round, State: record.TaskDone, ClosedAt: at, HappenedOn: happened})
 	}
-	answer("late", 1, 12, inOctober(9))
-	answer("repeated", 1, 13, inOctober(10))
+	answer("late", 1, 12, casestest.InOctober(9))
+	answer("repeated", 1, 13, casestest.InOctober(10))
 	answer("repeated", 2, 13, calendar.Date{})
 
 	days := stageEndDays(procedure.Procedure{}, record.Case{StartedAt: noonOf(8)}, desk)
 
-	assert.Equal(t, map[string]calendar.Date{"": inOctober(8), "late": inOctober(9), "repeated": inOctober(13)}, days)
+	assert.Equal(
+		t,
+		map[string]calendar.Date{
+			"":         casestest.InOctober(8),
+			"late":     casestest.InOctober(9),
+			"repeated": casestest.InOctober(13),
+		},
+		days,
+	)
 }
 
 func TestWhenAStepOfAScheduleIsDone(t *testing.T) {
 	t.Parallel()
-	today := inOctober(15)
+	today := casestest.InOctober(15)
 	done := map[string]calendar.Date{"": today, "roll": today}
 	step := func(stage string, day int, isDone *bool) procedure.DayStep {
-		return procedure.DayStep{Stage: stage, Day: inOctober(day), Done: isDone}
+		return procedure.DayStep{Stage: stage, Day: casestest.InOctober(day), Done: isDone}
 	}
 	states := func(steps ...procedure.DayStep) string {
 		marks := markDays(procedure.DayPlan{Steps: steps}, done, today)
@@ -124,7 +140,7 @@ func TestOnlyAnOpenStepShowsWhatTheLawHasAgainstIt(t *testing.T) {
 		},
 	}
 
-	marks := markDays(plan, map[string]calendar.Date{"roll": inOctober(14)}, inOctober(15))
+	marks := markDays(plan, map[string]calendar.Date{"roll": casestest.InOctober(14)}, casestest.InOctober(15))
 
 	assert.Equal(t, []string{"", "不足二十日", ""}, slicex.Map(marks, func(m DayMark) string { return m.Risk }))
 }

@@ -90,7 +90,7 @@ func TestWhenAScheduledCaseIsFiled(t *testing.T) {
 		assert.Equal(t, "2026-10-01", log.handled, "the period is handled either way")
 		return log.keys, err
 	}, func(w *workplace) {
-		w.grant.Definition, w.grant.District = "digest", "district"
+		w.Grant.Definition, w.Grant.District = "digest", "district"
 		w.service.Definitions = oneDefinition{definition: &flow.Definition{Schedule: monthly}}
 		w.service.Reader = &scheduleLog{Reader: w.service.Reader}
 	}, versions(version(12, monthly)))
@@ -103,7 +103,7 @@ func TestWhenAScheduledCaseIsFiled(t *testing.T) {
 	rule.gives(october, "missed periods are skipped", handled("2026-07-01"))
 	rule.gives(nil, "a period is filed once", handled("2026-10-01"))
 	rule.gives(october, "a period that has not come was handled under a wrong date", handled("2027-10-01"))
-	rule.gives(nil, "the procedure is retired", func(w *workplace) { w.grant.Retired = true })
+	rule.gives(nil, "the procedure is retired", func(w *workplace) { w.Grant.Retired = true })
 }
 
 // withUnreadableDefinition is a store of definitions that cannot read the kind "bad".
@@ -125,8 +125,8 @@ func TestAScheduleThatFailsIsNamedAndStopsNoOther(t *testing.T) {
 	require.NoError(t, err)
 
 	w := newWorkplace()
-	w.grant.Definition, w.grant.District = "digest", "district"
-	bad := w.grant
+	w.Grant.Definition, w.Grant.District = "digest", "district"
+	bad := w.Grant
 	bad.Kind, bad.Name = "bad", "消防月查"
 	catalog := append([]procedure.Procedure{bad}, w.service.Catalog()...)
 	log := &scheduleLog{Reader: w.service.Reader, versions: []record.DefinitionVersion{{At: noonOf(1), Text: text}}}

@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 )
@@ -15,8 +16,8 @@ import (
 // reseat compares the tasks with the staff, and returns the assignments that the engine gets.
 func (w *workplace) reseat(t *testing.T) (assignments []procedure.Assignment) {
 	t.Helper()
-	require.NoError(t, w.service.reseatCase(t.Context(), grantNumber, w.service.People))
-	for _, command := range w.sent {
+	require.NoError(t, w.service.reseatCase(t.Context(), casestest.GrantNumber, w.service.People))
+	for _, command := range w.Sent {
 		assignments = append(assignments, command.Seats...)
 	}
 	return assignments
@@ -27,8 +28,8 @@ func TestWhereTheTaskOfARecusedHolderGoes(t *testing.T) {
 	government := procedure.Holder{Unit: "district", Role: procedure.GovernmentOffice}
 	party := procedure.Holder{Unit: "street", Role: procedure.StreetParty}
 	handedToLi := func(w *workplace) {
-		w.appoint("wang", party.Unit, party.Role)
-		w.review().Holder = procedure.Holder{Unit: "street", User: "li"}
+		w.Appoint("wang", party.Unit, party.Role)
+		w.Review().Holder = procedure.Holder{Unit: "street", User: "li"}
 	}
 
 	for _, test := range []struct {
@@ -36,17 +37,17 @@ func TestWhereTheTaskOfARecusedHolderGoes(t *testing.T) {
 		change func(*workplace)
 		want   procedure.Holder
 	}{
-		{name: "it goes to the street's head", change: func(*workplace) {}, want: streetHead()},
-		{name: "it passes a vacant post", change: func(w *workplace) { w.dismiss("zhao") }, want: government},
+		{name: "it goes to the street's head", change: func(*workplace) {}, want: casestest.StreetHead()},
+		{name: "it passes a vacant post", change: func(w *workplace) { w.Dismiss("zhao") }, want: government},
 		{
 			name:   "it passes a head who has another seat of the co-signing",
-			change: func(w *workplace) { w.cosign() },
+			change: func(w *workplace) { w.Cosign() },
 			want:   government,
 		},
 		{
 			name: "the stage's own superior comes first",
 			change: func(w *workplace) {
-				w.stage("review").EscalateTo = procedure.Seat{Role: procedure.GovernmentOffice}
+				w.Stage("review").EscalateTo = procedure.Seat{Role: procedure.GovernmentOffice}
 			},
 			want: government,
 		},
@@ -54,7 +55,7 @@ func TestWhereTheTaskOfARecusedHolderGoes(t *testing.T) {
 			name: "a task that was transferred to him goes back",
 			change: func(w *workplace) {
 				handedToLi(w)
-				w.review().Seat = &party
+				w.Review().Seat = &party
 			},
 			want: party,
 		},
@@ -62,7 +63,7 @@ func TestWhereTheTaskOfARecusedHolderGoes(t *testing.T) {
 			name: "a task with which he helps goes back to its owner",
 			change: func(w *workplace) {
 				handedToLi(w)
-				w.review().Owner, w.review().Seat = &party, new(streetHead())
+				w.Review().Owner, w.Review().Seat = &party, new(casestest.StreetHead())
 			},
 			want: party,
 		},
@@ -70,16 +71,16 @@ func TestWhereTheTaskOfARecusedHolderGoes(t *testing.T) {
 			name: "it does not go back to a post that is vacant now",
 			change: func(w *workplace) {
 				handedToLi(w)
-				w.review().Seat = &party
-				w.dismiss("wang")
+				w.Review().Seat = &party
+				w.Dismiss("wang")
 			},
-			want: streetHead(),
+			want: casestest.StreetHead(),
 		},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			w := newWorkplace()
-			w.appoint("feng", government.Unit, government.Role)
-			w.nameParty(procedure.Party{User: "li"})
+			w.Appoint("feng", government.Unit, government.Role)
+			w.NameParty(procedure.Party{User: "li"})
 			test.change(w)
 
 			assignments := w.reseat(t)
@@ -93,19 +94,19 @@ func TestWhereTheTaskOfARecusedHolderGoes(t *testing.T) {
 
 func TestATaskFollowsTheStaffOfItsPost(t *testing.T) {
 	t.Parallel()
-	office := streetOffice()
-	liIsParty := func(w *workplace) { w.nameParty(procedure.Party{User: "li"}) }
+	office := casestest.StreetOffice()
+	liIsParty := func(w *workplace) { w.NameParty(procedure.Party{User: "li"}) }
 	withHead := func(w *workplace) {
 		liIsParty(w)
-		w.review().Holder, w.review().Recused = streetHead(), &procedure.Recused{From: office}
+		w.Review().Holder, w.Review().Recused = casestest.StreetHead(), &procedure.Recused{From: office}
 	}
 	withHeadAndColleague := func(w *workplace) {
 		withHead(w)
-		w.appoint("wang", office.Unit, office.Role)
+		w.Appoint("wang", office.Unit, office.Role)
 	}
 
 	appointedOn := func(day, lastDay string) func(*workplace) {
-		return func(w *workplace) { w.posts[1].From, w.review().Day = day, lastDay }
+		return func(w *workplace) { w.Posts[1].From, w.Review().Day = day, lastDay }
 	}
 	for _, test := range []struct {
 		name   string
@@ -116,30 +117,30 @@ func TestATaskFollowsTheStaffOfItsPost(t *testing.T) {
 		{
 			name: "a task whose holder has left is marked",
 			change: func(w *workplace) {
-				w.dismiss("li")
+				w.Dismiss("li")
 			},
 			want: &procedure.Assignment{Holder: office, Vacant: true},
 		},
 		{
 			name: "it is marked only once",
 			change: func(w *workplace) {
-				w.dismiss("li")
-				w.review().Unmanned = true
+				w.Dismiss("li")
+				w.Review().Unmanned = true
 			},
 			want: nil,
 		},
 		{
 			name: "the mark goes when the post is filled",
 			change: func(w *workplace) {
-				w.review().Unmanned = true
+				w.Review().Unmanned = true
 			},
 			want: &procedure.Assignment{Holder: office},
 		},
 		{
 			name: "an answered task is left alone",
 			change: func(w *workplace) {
-				w.agreed(w.review(), "li")
-				w.dismiss("li")
+				w.Agreed(w.Review(), "li")
+				w.Dismiss("li")
 			},
 			want: nil,
 		},
@@ -147,7 +148,7 @@ func TestATaskFollowsTheStaffOfItsPost(t *testing.T) {
 			name: "a party's colleague keeps the task",
 			change: func(w *workplace) {
 				liIsParty(w)
-				w.appoint("wang", office.Unit, office.Role)
+				w.Appoint("wang", office.Unit, office.Role)
 			},
 			want: nil,
 		},
@@ -155,8 +156,8 @@ func TestATaskFollowsTheStaffOfItsPost(t *testing.T) {
 			name: "a task that nobody above can take is reported only once",
 			change: func(w *workplace) {
 				liIsParty(w)
-				w.dismiss("zhao")
-				w.review().Unmanned, w.review().AllRecused = true, true
+				w.Dismiss("zhao")
+				w.Review().Unmanned, w.Review().AllRecused = true, true
 			},
 			want: nil,
 		},
@@ -165,20 +166,20 @@ func TestATaskFollowsTheStaffOfItsPost(t *testing.T) {
 			name: "he keeps it while that post is vacant",
 			change: func(w *workplace) {
 				withHead(w)
-				w.dismiss("li")
+				w.Dismiss("li")
 			},
 			want: nil,
 		},
 		{
 			name:   "it returns once that post has somebody else",
 			change: withHeadAndColleague,
-			want:   &procedure.Assignment{Holder: streetHead(), Restored: &office},
+			want:   &procedure.Assignment{Holder: casestest.StreetHead(), Restored: &office},
 		},
 		{
 			name: "it does not return while he waits for an added signer",
 			change: func(w *workplace) {
 				withHeadAndColleague(w)
-				w.review().State = record.TaskBlocked
+				w.Review().State = record.TaskBlocked
 			},
 			want: nil,
 		},
@@ -186,7 +187,7 @@ func TestATaskFollowsTheStaffOfItsPost(t *testing.T) {
 			name: "it does not return once he has transferred it",
 			change: func(w *workplace) {
 				withHeadAndColleague(w)
-				w.review().Seat, w.review().Holder = new(streetHead()), procedure.Holder{Unit: "street", User: "wang"}
+				w.Review().Seat, w.Review().Holder = new(casestest.StreetHead()), procedure.Holder{Unit: "street", User: "wang"}
 			},
 			want: nil,
 		},
@@ -216,29 +217,29 @@ func TestATaskFollowsTheStaffOfItsPost(t *testing.T) {
 func TestAReassignmentThatTheCaseRefusesIsTriedOnceADay(t *testing.T) {
 	t.Parallel()
 	w := newWorkplace()
-	w.dismiss("li")
-	w.engineError = procedure.Conflictf("case.suspended", "办件已挂起。")
+	w.Dismiss("li")
+	w.EngineError = procedure.Conflictf("case.suspended", "办件已挂起。")
 
 	w.reseat(t)
 	w.reseat(t)
-	assert.Len(t, w.sent, 1)
+	assert.Len(t, w.Sent, 1)
 
-	w.now = w.now.AddDate(0, 0, 1)
+	w.Now = w.Now.AddDate(0, 0, 1)
 	w.reseat(t)
-	assert.Len(t, w.sent, 2)
+	assert.Len(t, w.Sent, 2)
 }
 
 func TestRecusedUsersGetNoReminder(t *testing.T) {
 	t.Parallel()
 	w := newWorkplace()
-	w.appoint("wang", "street", procedure.StreetOffice)
-	w.nameParty(procedure.Party{User: "li"})
-	answered := w.open("decide", streetHead())
-	w.agreed(answered, "zhao")
+	w.Appoint("wang", "street", procedure.StreetOffice)
+	w.NameParty(procedure.Party{User: "li"})
+	answered := w.Open("decide", casestest.StreetHead())
+	w.Agreed(answered, "zhao")
 
-	recused, err := w.service.RecusedUsers(t.Context(), []string{grantNumber})
+	recused, err := w.service.RecusedUsers(t.Context(), []string{casestest.GrantNumber})
 
 	require.NoError(t, err)
-	assert.ElementsMatch(t, []string{"li", "sun"}, recused[w.review().ID], "the party and the applicant")
+	assert.ElementsMatch(t, []string{"li", "sun"}, recused[w.Review().ID], "the party and the applicant")
 	assert.Empty(t, recused[answered.ID])
 }

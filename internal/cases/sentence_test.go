@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 )
@@ -85,8 +86,8 @@ func TestTheTaskThatIsDueFirstIsNamedFirst(t *testing.T) {
 	inOrder := []procedure.Pending{
 		{Due: new(noonOf(20))},
 		{Due: new(noonOf(21))},
-		{Expected: inOctober(16)},
-		{Expected: inOctober(17)},
+		{Expected: casestest.InOctober(16)},
+		{Expected: casestest.InOctober(17)},
 	}
 	for i, a := range inOrder {
 		for j, b := range inOrder {
@@ -99,7 +100,7 @@ func TestWhichWaitsAreToldAsAPlannedStart(t *testing.T) {
 	t.Parallel()
 	kind := procedure.Procedure{}
 	kind.Beginnings = map[string]string{"voting": "开始投票"}
-	day, closed := new(inOctober(20).Start()), new(noonOf(13))
+	day, closed := new(casestest.InOctober(20).Start()), new(noonOf(13))
 	for _, test := range []struct {
 		name  string
 		waits []record.Wait
@@ -135,7 +136,7 @@ func TestAPausedTaskShowsThePauseOfItsOwnClock(t *testing.T) {
 		return deadline
 	}
 	clocks := func(deadlines ...record.Deadline) func(*workplace) {
-		return func(w *workplace) { w.deadlines = deadlines }
+		return func(w *workplace) { w.Deadlines = deadlines }
 	}
 	own := clockOf("review", "paused")
 	want := &procedure.Standing{
@@ -146,13 +147,13 @@ func TestAPausedTaskShowsThePauseOfItsOwnClock(t *testing.T) {
 		Left:  calendar.Left{Unit: calendar.Workday, N: 3, Open: true},
 	}
 	rule := serviceRuleOf(t, func(w *workplace) (*procedure.Standing, error) {
-		return w.service.taskPause(*w.review(), w.deadlines, calendar.Official()), nil
-	}, func(w *workplace) { w.review().Clock, w.review().Paused = "review", true })
+		return w.service.taskPause(*w.Review(), w.Deadlines, calendar.Official()), nil
+	}, func(w *workplace) { w.Review().Clock, w.Review().Paused = "review", true })
 
 	rule.gives(want, "its clock is paused", clocks(own))
 	rule.gives(want, "among others", clocks(clockOf("whole", "paused"), clockOf("review", "stopped"), own))
 	rule.gives(nil, "only another clock is", clocks(clockOf("whole", "paused")))
-	rule.gives(nil, "the task is not paused", clocks(own), func(w *workplace) { w.review().Paused = false })
+	rule.gives(nil, "the task is not paused", clocks(own), func(w *workplace) { w.Review().Paused = false })
 }
 
 func TestWhomTheSentenceOfACaseNames(t *testing.T) {
@@ -160,45 +161,45 @@ func TestWhomTheSentenceOfACaseNames(t *testing.T) {
 	const nobody, office = "正在流转，暂无待办。", "当前等待 东街 审核（未设期限）。"
 	var waits []record.Wait
 	waitsFor := func(wait record.Wait) func(*workplace) { return func(*workplace) { waits = []record.Wait{wait} } }
-	voting := record.Wait{What: "voting", AwaitedParty: procedure.Time, Until: new(inOctober(20).Start())}
+	voting := record.Wait{What: "voting", AwaitedParty: procedure.Time, Until: new(casestest.InOctober(20).Start())}
 	inPlaceOf := func(h procedure.Holder) func(*workplace) {
-		return func(w *workplace) { w.review().Recused = &procedure.Recused{From: h} }
+		return func(w *workplace) { w.Review().Recused = &procedure.Recused{From: h} }
 	}
 	corrected := func(pending procedure.PendingCorrection) func(*workplace) {
-		return func(w *workplace) { w.kase.Correction = &pending }
+		return func(w *workplace) { w.Case.Correction = &pending }
 	}
 	rule := serviceRuleOf(t, func(w *workplace) (string, error) {
-		loaded := Loaded{Proc: w.grant, Case: w.kase, Tasks: w.tasks, deadlines: w.deadlines}
+		loaded := Loaded{Proc: w.Grant, Case: w.Case, Tasks: w.Tasks, deadlines: w.Deadlines}
 		said, err := w.service.describeCase(t.Context(), loaded, waits, calendar.Official())
 		return said.Text, err
 	}, func(w *workplace) {
 		waits = nil
-		w.grant.Beginnings = map[string]string{"voting": "开始投票"}
-		w.review().Holder.UnitName = "东街"
-		w.review().Title = "初审"
-		w.review().Does = "审核"
+		w.Grant.Beginnings = map[string]string{"voting": "开始投票"}
+		w.Review().Holder.UnitName = "东街"
+		w.Review().Title = "初审"
+		w.Review().Does = "审核"
 	})
 
 	rule.gives(office, "the holder of the open task")
 	rule.gives(nobody, "not of an answered one", reviewIsDone)
-	rule.gives(nobody, "nor of an optional one", func(w *workplace) { w.review().Optional = true })
+	rule.gives(nobody, "nor of an optional one", func(w *workplace) { w.Review().Optional = true })
 	rule.gives(nobody, "nor of one that a correction holds", corrected(procedure.PendingCorrection{Holds: true}))
 	rule.gives(nobody, "nor of one whose day is to be confirmed", corrected(procedure.PendingCorrection{Task: "G-1.1"}))
-	rule.gives("当前等待 东街 代为办理「初审」（未设期限）。", "the substitute of another post", inPlaceOf(streetHead()))
-	rule.gives(office, "the substitute of the same post", inPlaceOf(streetOffice()))
-	rule.gives("当前等待 东街 提出意见（未设期限）。", "his added signer", inPlaceOf(streetHead()), reviewIsAdded)
+	rule.gives("当前等待 东街 代为办理「初审」（未设期限）。", "the substitute of another post", inPlaceOf(casestest.StreetHead()))
+	rule.gives(office, "the substitute of the same post", inPlaceOf(casestest.StreetOffice()))
+	rule.gives("当前等待 东街 提出意见（未设期限）。", "his added signer", inPlaceOf(casestest.StreetHead()), reviewIsAdded)
 	rule.gives("当前等待 西街 审批（未设期限）；另有 1 项待办。", "the task that is due first", func(w *workplace) {
-		w.review().Expected = "2026-10-20"
-		first := w.open("decide", procedure.Holder{Unit: "west", UnitName: "西街"})
+		w.Review().Expected = "2026-10-20"
+		first := w.Open("decide", procedure.Holder{Unit: "west", UnitName: "西街"})
 		first.Does = "审批"
 	})
 	rule.gives("初审无人可办：东街 的「"+procedure.StreetOffice.Title()+"」账号已停用，请系统管理员恢复账号或另行任命；也可由运行监控改派。",
-		"a disabled account", func(w *workplace) { w.review().Unmanned, w.disabled = true, []string{"li"} })
+		"a disabled account", func(w *workplace) { w.Review().Unmanned, w.Disabled = true, []string{"li"} })
 	rule.gives("当前等待至 10月20日（周二） 开始投票。", "a planned start", reviewIsDone, waitsFor(voting))
 	rule.gives(office, "an open task comes before it", waitsFor(voting))
 	rule.gives("当前等待 居民 投票。", "a party that the procedure names", reviewIsDone, waitsFor(record.Wait{What: "poll"}),
 		func(w *workplace) {
-			w.grant.Awaits = map[string]procedure.AwaitedParty{"poll": {Who: "居民", Does: "投票"}}
+			w.Grant.Awaits = map[string]procedure.AwaitedParty{"poll": {Who: "居民", Does: "投票"}}
 		})
 	rule.gives(office, "an open task comes before a linked case", waitsFor(record.Wait{What: procedure.WaitChild}))
 	rule.gives(nobody, "a linked case has ended", reviewIsDone,
@@ -218,23 +219,23 @@ func TestAPauseASuspensionOrAnEndComesBeforeAWait(t *testing.T) {
 	pausedFor := func(who string) func(*workplace) {
 		paused := record.Deadline{State: "paused", WaitFor: who}
 		paused.Deadline = calendar.Deadline{Open: true, Pauses: []calendar.Pause{{From: noonOf(14)}}}
-		return func(w *workplace) { w.deadlines = []record.Deadline{paused} }
+		return func(w *workplace) { w.Deadlines = []record.Deadline{paused} }
 	}
 	suspension := &procedure.Suspension{By: "冯", Since: noonOf(14), Why: "待查"}
 	suspended := procedure.Situation{State: procedure.Running, Now: noonOf(15), Suspended: suspension}.Say().Text
 	rule := serviceRuleOf(t, func(w *workplace) (string, error) {
-		loaded := Loaded{Proc: w.grant, Case: w.kase, Tasks: w.tasks, deadlines: w.deadlines}
+		loaded := Loaded{Proc: w.Grant, Case: w.Case, Tasks: w.Tasks, deadlines: w.Deadlines}
 		waits := []record.Wait{{What: "execution", Outside: true}}
 		said, err := w.service.describeCase(t.Context(), loaded, waits, calendar.Official())
 		return said.Text, err
-	}, func(w *workplace) { w.review().Holder.UnitName = "东街" })
+	}, func(w *workplace) { w.Review().Holder.UnitName = "东街" })
 
 	rule.gives("已暂停计时：等待 民政局"+since, "a pause names whom it waits for", pausedFor("民政局"))
 	rule.gives("已暂停计时：等待 东街"+since, "or else the holder", pausedFor(""))
 	rule.gives("已暂停计时："+since, "or nobody", pausedFor(""), reviewIsDone)
-	rule.gives(suspended, "a suspension", reviewIsDone, func(w *workplace) { w.kase.Suspended = suspension })
+	rule.gives(suspended, "a suspension", reviewIsDone, func(w *workplace) { w.Case.Suspended = suspension })
 	rule.gives("已发放。", "an end", reviewIsDone, grantIsCompleted, func(w *workplace) {
-		w.grant.Ends = map[procedure.CaseState]string{procedure.Completed: "已发放"}
+		w.Grant.Ends = map[procedure.CaseState]string{procedure.Completed: "已发放"}
 	})
 }
 

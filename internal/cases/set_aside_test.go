@@ -26,8 +26,8 @@ func TestTheHeadOfAUnitThatHasLostADutyIsNotToldOfASettingAside(t *testing.T) {
 	head := procedure.Holder{Unit: "district"}.InRole(procedure.DepartmentHead)
 	isHeadTold := func(role procedure.Role, leave func(w *workplace)) bool {
 		w := newWorkplace()
-		w.appoint("wang", head.Unit, head.Role)
-		w.appoint("qian", head.Unit, role)
+		w.Appoint("wang", head.Unit, head.Role)
+		w.Appoint("qian", head.Unit, role)
 		leave(w)
 		w.service.Reader = oneCopy{Reader: w.service.Reader, to: head.InRole(role)}
 
@@ -35,8 +35,8 @@ func TestTheHeadOfAUnitThatHasLostADutyIsNotToldOfASettingAside(t *testing.T) {
 		require.NoError(t, w.service.addSetAsideArguments(t.Context(), w.load(t, "sun"), &command))
 		return slices.Contains(command.AlsoTo, head)
 	}
-	dismissed := func(w *workplace) { w.dismiss("qian") }
-	disabled := func(w *workplace) { w.disabled = []string{"qian"} }
+	dismissed := func(w *workplace) { w.Dismiss("qian") }
+	disabled := func(w *workplace) { w.Disabled = []string{"qian"} }
 
 	require.False(t, isHeadTold(procedure.Supervision, dismissed))
 	require.True(t, isHeadTold(procedure.Supervision, disabled))

@@ -3,6 +3,7 @@ package cases
 import (
 	"testing"
 
+	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 )
@@ -60,7 +61,7 @@ func TestAnotherProgramIsToldWhoHasTheCase(t *testing.T) {
 	t.Parallel()
 	rule := ruleOf(t, func(s *sample) procedure.Holder { return *s.currentHolder() })
 
-	rule.gives(streetOffice(), "the holder of the open task")
-	rule.gives(streetHead(), "or else of the last one", officeAgreed)
-	rule.gives(streetHead(), "never a program", func(s *sample) { s.task.Holder.Role = procedure.Service })
+	rule.gives(casestest.StreetOffice(), "the holder of the open task")
+	rule.gives(casestest.StreetHead(), "or else of the last one", officeAgreed)
+	rule.gives(casestest.StreetHead(), "never a program", func(s *sample) { s.task.Holder.Role = procedure.Service })
 }

@@ -13,10 +13,10 @@ func TestWhichSumAndPayeeThePayersListShows(t *testing.T) {
 		return &awaited.Payment{Fen: fen, Label: label, Payee: payee}
 	}
 	rule := serviceRuleOf(t, func(w *workplace) (*awaited.Payment, error) {
-		return w.service.findTaskPayment(w.as(t, "li"), w.grant, *w.review())
+		return w.service.findTaskPayment(w.As(t, "li"), w.Grant, *w.Review())
 	}, withForm(`{"amount":200000,"granted":150000,"payee":"甲公司"}`), func(w *workplace) {
-		w.grant.Amounts, w.grant.Payees = []string{"amount", "granted"}, []string{"payee"}
-		w.grant.Schema = []byte(`{"properties":{"amount":{"title":"申请金额"},"granted":{"title":"核定金额"},"payee":{"title":"收款单位"}}}`)
+		w.Grant.Amounts, w.Grant.Payees = []string{"amount", "granted"}, []string{"payee"}
+		w.Grant.Schema = []byte(`{"properties":{"amount":{"title":"申请金额"},"granted":{"title":"核定金额"},"payee":{"title":"收款单位"}}}`)
 	})
 
 	rule.gives(payment(150000, "核定金额", "甲公司"), "the last amount")
@@ -25,13 +25,13 @@ func TestWhichSumAndPayeeThePayersListShows(t *testing.T) {
 	rule.gives(nil, "none is filled in", withForm(`{}`))
 	rule.gives(nil, "no earlier amount stands for a hidden one", withLayout(`{"only":{"granted":["decide"]}}`))
 	rule.gives(payment(150000, "核定金额", ""), "a hidden payee", withLayout(`{"only":{"payee":["decide"]}}`))
-	rule.gives(nil, "the stage does not pay", func(w *workplace) { w.stage("review").Options = nil })
+	rule.gives(nil, "the stage does not pay", func(w *workplace) { w.Stage("review").Options = nil })
 
 	pays := func(p procedure.Payout) func(*workplace) {
-		return func(w *workplace) { w.stage("review").Pays = &p }
+		return func(w *workplace) { w.Stage("review").Pays = &p }
 	}
 	titled := func(w *workplace) {
-		w.grant.Schema = []byte(`{"properties":{"amount":{"title":"工程款"},"payee":{"title":"施工单位"}}}`)
+		w.Grant.Schema = []byte(`{"properties":{"amount":{"title":"工程款"},"payee":{"title":"施工单位"}}}`)
 	}
 	declared := pays(procedure.Payout{Amount: "amount", Payees: []string{"payee"}})
 	rule.gives(payment(150000, "granted", ""), "an undeclared payee needs its title", titled)

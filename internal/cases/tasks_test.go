@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 )
@@ -52,7 +53,7 @@ type taskLists struct {
 }
 
 func (l taskLists) Tasks(context.Context, record.Scope, record.TaskFilter) (record.Page[record.Task], error) {
-	return record.Page[record.Task]{Items: slices.Clone(l.w.tasks)}, nil
+	return record.Page[record.Task]{Items: slices.Clone(l.w.Tasks)}, nil
 }
 
 func (taskLists) FillExpected(context.Context, []record.Task) error { return nil }
@@ -69,7 +70,7 @@ func (taskLists) TaskDeadlines(context.Context, []record.Task) ([]record.Deadlin
 func (l taskLists) Filers(_ context.Context, numbers []string) (map[string]procedure.Actor, error) {
 	filers := map[string]procedure.Actor{}
 	for _, number := range numbers {
-		filers[number] = l.w.kase.Filer()
+		filers[number] = l.w.Case.Filer()
 	}
 	return filers, nil
 }
@@ -86,7 +87,7 @@ func TestWhatTheRowOfATaskOffers(t *testing.T) {
 		w.service.Lists = taskLists{w: w, waitingLists: waitingLists{stuck: []record.Focus{record.FocusFault}}}
 	}
 	rule := serviceRuleOf(t, func(w *workplace) (shown offer, _ error) {
-		page, err := w.service.Tasks(w.as(t, "li"), record.TaskFilter{})
+		page, err := w.service.Tasks(w.As(t, "li"), record.TaskFilter{})
 		require.NoError(t, err)
 		row := page.Items[0]
 		for _, action := range row.Actions {
@@ -99,14 +100,14 @@ func TestWhatTheRowOfATaskOffers(t *testing.T) {
 		}
 		shown.isHalted = row.Halted
 		return shown, nil
-	}, func(w *workplace) { w.grant.Amounts, w.service.Lists = []string{"amount"}, taskLists{w: w} })
+	}, func(w *workplace) { w.Grant.Amounts, w.service.Lists = []string{"amount"}, taskLists{w: w} })
 
 	rule.gives(offer{allowed: all, fen: 200000}, "the answers, without the return, and the sum to pay")
 	rule.gives(offer{allowed: all, fen: 200000, isHalted: true}, "a failure has stopped the case", failed)
 	rule.gives(offer{}, "the task is answered", reviewIsDone, failed)
-	rule.gives(offer{}, "it is another post's", func(w *workplace) { w.review().Holder = streetHead() })
-	rule.gives(offer{fen: 200000}, "he has filed the case", func(w *workplace) { w.kase.Initiator = "li" })
-	rule.gives(offer{fen: 200000}, "he is a party", func(w *workplace) { w.nameParty(procedure.Party{User: "li"}) })
+	rule.gives(offer{}, "it is another post's", func(w *workplace) { w.Review().Holder = casestest.StreetHead() })
+	rule.gives(offer{fen: 200000}, "he has filed the case", func(w *workplace) { w.Case.Initiator = "li" })
+	rule.gives(offer{fen: 200000}, "he is a party", func(w *workplace) { w.NameParty(procedure.Party{User: "li"}) })
 }
 
 func TestAnEndedTaskSaysHowItEnded(t *testing.T) {
@@ -123,12 +124,12 @@ func TestWhenATaskWasLastEscalated(t *testing.T) {
 	t.Parallel()
 	logged := func(kind procedure.EventType, task string, rung procedure.Rung, day int) func(*workplace) {
 		return func(w *workplace) {
-			w.log(kind, procedure.SystemEngine, procedure.Reminded{Task: task, Rung: rung}).At = noonOf(day)
+			w.Log(kind, procedure.SystemEngine, procedure.Reminded{Task: task, Rung: rung}).At = noonOf(day)
 		}
 	}
 	rule := serviceRuleOf(t, func(w *workplace) (*time.Time, error) {
-		w.review().Seq = w.kase.Seq + 1
-		return w.service.escalatedAt(t.Context(), *w.review())
+		w.Review().Seq = w.Case.Seq + 1
+		return w.service.escalatedAt(t.Context(), *w.Review())
 	}, logged(procedure.TaskReminded, "G-1.1", procedure.RungEscalate, 13))
 
 	rule.gives(new(noonOf(13)), "once")
@@ -142,21 +143,21 @@ func TestOnlyWhoDecidesATaskLearnsWhomItIsAbout(t *testing.T) {
 	t.Parallel()
 	named := func(name string) func(*workplace) {
 		return func(w *workplace) {
-			w.setIntake(func(intake *procedure.Intake) {
+			w.SetIntake(func(intake *procedure.Intake) {
 				intake.NameSubject = func(context.Context, string, string, string) (string, error) { return name, nil }
 			})
 		}
 	}
 	rule := serviceRuleOf(t, func(w *workplace) (string, error) {
-		view := w.service.taskView(w.load(t, "li"), *w.review(), calendar.Official())
+		view := w.service.taskView(w.load(t, "li"), *w.Review(), calendar.Official())
 		view, err := w.service.withSubject(t.Context(), view)
 		return view.Subject, err
-	}, named("王五"), func(w *workplace) { w.review().Subject = "申诉" })
+	}, named("王五"), func(w *workplace) { w.Review().Subject = "申诉" })
 
 	rule.gives("申诉：王五", "its holder")
-	rule.gives("王五", "of a task without a subject", func(w *workplace) { w.review().Subject = "" })
+	rule.gives("王五", "of a task without a subject", func(w *workplace) { w.Review().Subject = "" })
 	rule.gives("申诉", "it is about nobody", named(""))
-	rule.gives("申诉", "not another post", func(w *workplace) { w.review().Holder = streetHead() })
+	rule.gives("申诉", "not another post", func(w *workplace) { w.Review().Holder = casestest.StreetHead() })
 	rule.gives("申诉", "not after his answer", reviewIsDone)
 	rule.gives("申诉", "not an added signer", reviewIsAdded)
 	rule.gives("申诉", "not a helper", reviewIsHelpers)
@@ -184,18 +185,18 @@ func TestADeputyIsToldWhomHeRepresents(t *testing.T) {
 func TestALatePaymentStaysLateForANewPayer(t *testing.T) {
 	t.Parallel()
 	rule := serviceRuleOf(t, func(w *workplace) (*PaymentDay, error) {
-		page, err := w.service.Tasks(w.as(t, "li"), record.TaskFilter{})
+		page, err := w.service.Tasks(w.As(t, "li"), record.TaskFilter{})
 		require.NoError(t, err)
 		return page.Items[0].PayBy, nil
 	}, func(w *workplace) {
 		w.service.Lists = taskLists{w: w}
-		w.review().Day, w.review().Due = "2026-10-15", new(inOctober(15).End())
-		w.review().Overdue = &procedure.Overdue{Day: "2026-10-13", Due: inOctober(13).End()}
+		w.Review().Day, w.Review().Due = "2026-10-15", new(casestest.InOctober(15).End())
+		w.Review().Overdue = &procedure.Overdue{Day: "2026-10-13", Due: casestest.InOctober(13).End()}
 	})
 	late := &procedure.TimeLeft{Text: "超期 2 个工作日", Tone: procedure.ToneRed, Late: true}
 
 	rule.gives(&PaymentDay{Day: "2026-10-13", Left: late}, "the task has reached him after its day")
-	rule.gives(nil, "it has reached him in time", func(w *workplace) { w.review().Overdue = nil })
+	rule.gives(nil, "it has reached him in time", func(w *workplace) { w.Review().Overdue = nil })
 	rule.gives(nil, "he has answered", reviewIsDone)
 }
 

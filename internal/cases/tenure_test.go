@@ -54,12 +54,12 @@ func TestWhoReadsHisDraftAfterHisPostsHaveChanged(t *testing.T) {
 	t.Parallel()
 	movesTo := func(unit string, role procedure.Role) func(*workplace) {
 		return func(w *workplace) {
-			w.dismiss("sun")
-			w.appoint("sun", unit, role)
+			w.Dismiss("sun")
+			w.Appoint("sun", unit, role)
 		}
 	}
 	rule := serviceRuleOf(t, func(w *workplace) (bool, error) {
-		return w.service.MayReadDraft(w.as(t, "sun"), record.Draft{Kind: "grant", Unit: "bureau", Saved: noonOf(12)})
+		return w.service.MayReadDraft(w.As(t, "sun"), record.Draft{Kind: "grant", Unit: "bureau", Saved: noonOf(12)})
 	})
 
 	rule.gives(true, "he has kept his post")

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 )
@@ -16,20 +17,20 @@ import (
 // appointOfficers appoints the three officers, with whom the check of accounts begins.
 func (w *workplace) appointOfficers() {
 	for _, role := range procedure.SeparatedRoles() {
-		w.appoint(string(role), "district", role)
+		w.Appoint(string(role), "district", role)
 	}
 }
 
 // handle notes that the administrator has created (isNew) or reset some accounts, which nobody has verified.
 func (w *workplace) handle(isNew bool, users ...string) {
 	for _, user := range users {
-		w.controls = append(w.controls, record.Control{
+		w.Controls = append(w.Controls, record.Control{
 			ID:      user,
 			User:    user,
 			Name:    user,
 			By:      "admin",
 			Initial: isNew,
-			At:      inOctober(1).Start(),
+			At:      casestest.InOctober(1).Start(),
 		})
 	}
 }
@@ -37,20 +38,20 @@ func (w *workplace) handle(isNew bool, users ...string) {
 func TestWhichAnswersNeedTheAccountOfASecondPerson(t *testing.T) {
 	t.Parallel()
 	confirmation := func(w *workplace) *record.Task {
-		w.agreed(w.review(), "li")
-		w.stage("decide").Confirms = []string{"review"}
-		return w.open("decide", streetHead())
+		w.Agreed(w.Review(), "li")
+		w.Stage("decide").Confirms = []string{"review"}
+		return w.Open("decide", casestest.StreetHead())
 	}
 
 	cosigning := func(w *workplace) *record.Task {
-		w.agreed(w.review(), "li")
-		return w.cosign()
+		w.Agreed(w.Review(), "li")
+		return w.Cosign()
 	}
 
 	witnessing := func(w *workplace) *record.Task {
-		w.appoint("zhao", "street", procedure.Witness)
-		w.stage("decide").Seat.Role = procedure.Witness
-		return w.open("decide", procedure.Holder{Unit: "street", Role: procedure.Witness})
+		w.Appoint("zhao", "street", procedure.Witness)
+		w.Stage("decide").Seat.Role = procedure.Witness
+		return w.Open("decide", procedure.Holder{Unit: "street", Role: procedure.Witness})
 	}
 	for _, test := range []struct {
 		name        string
@@ -67,7 +68,7 @@ func TestWhichAnswersNeedTheAccountOfASecondPerson(t *testing.T) {
 		{
 			name: "the approval of a colleague's work takes only new accounts",
 			taskOfZhao: func(w *workplace) *record.Task {
-				w.stage("decide").Approves = true
+				w.Stage("decide").Approves = true
 				return confirmation(w)
 			},
 			takesNew:    true,
@@ -76,7 +77,7 @@ func TestWhichAnswersNeedTheAccountOfASecondPerson(t *testing.T) {
 		{
 			name: "a call-back takes only new accounts",
 			taskOfZhao: func(w *workplace) *record.Task {
-				w.stage("decide").Options[1].Resident = "不满意"
+				w.Stage("decide").Options[1].Resident = "不满意"
 				return confirmation(w)
 			},
 			takesNew:    true,
@@ -96,7 +97,7 @@ func TestWhichAnswersNeedTheAccountOfASecondPerson(t *testing.T) {
 		{
 			name: "the advice of an added signer does not count",
 			taskOfZhao: func(w *workplace) *record.Task {
-				w.review().Added = "before"
+				w.Review().Added = "before"
 				return cosigning(w)
 			},
 			takesNew:    true,
@@ -105,8 +106,8 @@ func TestWhichAnswersNeedTheAccountOfASecondPerson(t *testing.T) {
 		{
 			name: "the approval of an application is never refused",
 			taskOfZhao: func(w *workplace) *record.Task {
-				w.agreed(w.review(), "li")
-				return w.open("decide", streetHead())
+				w.Agreed(w.Review(), "li")
+				return w.Open("decide", casestest.StreetHead())
 			},
 			takesNew:    true,
 			takesResets: true,
@@ -120,7 +121,7 @@ func TestWhichAnswersNeedTheAccountOfASecondPerson(t *testing.T) {
 		{
 			name: "a witness who only signs jointly may have a new account",
 			taskOfZhao: func(w *workplace) *record.Task {
-				w.stage("decide").Sign = procedure.All
+				w.Stage("decide").Sign = procedure.All
 				return witnessing(w)
 			},
 			takesNew:    true,
@@ -135,10 +136,10 @@ func TestWhichAnswersNeedTheAccountOfASecondPerson(t *testing.T) {
 
 				_, err := w.act(t, "zhao", test.taskOfZhao(w), agreement())
 
-				code := refusalCode(t, err)
-				require.Contains(t, []string{accepted, access.CodeSamePerson}, code)
-				assert.Equal(t, code == accepted, len(w.sent) > 0, "only an answer that passes is sent")
-				return code == accepted
+				code := casestest.RefusalCode(t, err)
+				require.Contains(t, []string{casestest.Accepted, access.CodeSamePerson}, code)
+				assert.Equal(t, code == casestest.Accepted, len(w.Sent) > 0, "only an answer that passes is sent")
+				return code == casestest.Accepted
 			}
 
 			assert.Equal(t, test.takesNew, passes(true), "new accounts")
@@ -151,12 +152,12 @@ func TestHandingOnATaskNeedsNoSecondPerson(t *testing.T) {
 	t.Parallel()
 	w := newWorkplace()
 	w.appointOfficers()
-	w.appoint("wang", "street", procedure.StreetParty)
+	w.Appoint("wang", "street", procedure.StreetParty)
 	w.handle(false, "li", "zhao")
-	w.agreed(w.review(), "li")
+	w.Agreed(w.Review(), "li")
 	transfer := transferTo(Target{Unit: "street", User: "wang"})
 
-	_, err := w.act(t, "zhao", w.cosign(), transfer)
+	_, err := w.act(t, "zhao", w.Cosign(), transfer)
 
 	assert.NoError(t, err)
 }
@@ -169,22 +170,22 @@ func TestAVoteWarnsOfAccountsThatCannotCountTogether(t *testing.T) {
 		warns  bool
 	}{
 		{"one administrator has created the organiser's and the witness's", func(*workplace) {}, true},
-		{"the witness's has been verified", func(w *workplace) { w.controls[1].Cleared = w.now }, false},
-		{"the witness has left", func(w *workplace) { w.dismiss("wang") }, false},
-		{"the witness leaves tonight", func(w *workplace) { w.posts[len(w.posts)-1].To = "2026-10-15" }, true},
-		{"the other account enters no ballots", func(w *workplace) { w.controls[1].User = "zhao" }, false},
-		{"the case has ended", func(w *workplace) { w.kase.State = procedure.Completed }, false},
+		{"the witness's has been verified", func(w *workplace) { w.Controls[1].Cleared = w.Now }, false},
+		{"the witness has left", func(w *workplace) { w.Dismiss("wang") }, false},
+		{"the witness leaves tonight", func(w *workplace) { w.Posts[len(w.Posts)-1].To = "2026-10-15" }, true},
+		{"the other account enters no ballots", func(w *workplace) { w.Controls[1].User = "zhao" }, false},
+		{"the case has ended", func(w *workplace) { w.Case.State = procedure.Completed }, false},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			w := newWorkplace()
 			w.appointOfficers()
-			w.grant.Organisers = []procedure.Role{procedure.StreetOffice}
-			w.grant.Witnesses = []procedure.Role{procedure.Witness}
-			w.appoint("wang", "street", procedure.Witness)
+			w.Grant.Organisers = []procedure.Role{procedure.StreetOffice}
+			w.Grant.Witnesses = []procedure.Role{procedure.Witness}
+			w.Appoint("wang", "street", procedure.Witness)
 			w.handle(true, "li", "wang")
 			c.change(w)
-			ctx := w.as(t, "li")
-			loaded, err := w.service.LoadCurrent(ctx, grantNumber)
+			ctx := w.As(t, "li")
+			loaded, err := w.service.LoadCurrent(ctx, casestest.GrantNumber)
 			require.NoError(t, err)
 
 			notes, err := w.service.accountNotes(ctx, loaded)

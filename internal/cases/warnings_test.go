@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 )
@@ -37,7 +38,7 @@ func TestAnApprovalIsCheckedAgainstTodaysFacts(t *testing.T) {
 	t.Parallel()
 	finds := func(level procedure.Weight) func(*workplace) {
 		return func(w *workplace) {
-			w.setIntake(func(intake *procedure.Intake) {
+			w.SetIntake(func(intake *procedure.Intake) {
 				intake.Recheck = func(context.Context, string, string) (procedure.Findings, error) {
 					return procedure.Findings{{Level: level, Code: "list.taken"}}, nil
 				}
@@ -47,7 +48,7 @@ func TestAnApprovalIsCheckedAgainstTodaysFacts(t *testing.T) {
 	doing := func(action procedure.Action, answer procedure.Answer) workplaceRule[string] {
 		return serviceRuleOf(t, func(w *workplace) (string, error) {
 			command := procedure.Command{Action: action, Answer: answer}
-			return refusalCode(t, w.service.recheckApproval(t.Context(), *w.review(), command)), nil
+			return casestest.RefusalCode(t, w.service.recheckApproval(t.Context(), *w.Review(), command)), nil
 		}, finds(procedure.Block))
 	}
 	shown := serviceRuleOf(t, func(w *workplace) ([]procedure.Finding, error) {
@@ -55,9 +56,9 @@ func TestAnApprovalIsCheckedAgainstTodaysFacts(t *testing.T) {
 	}, finds(procedure.Block))
 
 	doing(procedure.ActAnswer, procedure.Agree).gives("list.taken", "a blocking finding refuses a consent")
-	doing(procedure.ActAnswer, procedure.Agree).gives(accepted, "a warning does not", finds(procedure.Warn))
-	doing(procedure.ActAnswer, procedure.Object).gives(accepted, "an objection stays possible")
-	doing(procedure.ActTransfer, procedure.Agree).gives(accepted, "so does a transfer")
+	doing(procedure.ActAnswer, procedure.Agree).gives(casestest.Accepted, "a warning does not", finds(procedure.Warn))
+	doing(procedure.ActAnswer, procedure.Object).gives(casestest.Accepted, "an objection stays possible")
+	doing(procedure.ActTransfer, procedure.Agree).gives(casestest.Accepted, "so does a transfer")
 	shown.gives([]procedure.Finding{{Level: procedure.Warn, Code: "list.taken"}}, "the page warns of it")
 	shown.gives(nil, "only while the task is open", reviewIsDone)
 }

@@ -1,4 +1,5 @@
-// Package casestest has a small procedure for tests of the case service and of the API.
+// Package casestest has a small procedure for tests of the case service and of the API, and [Workplace], a district
+// with one case in memory.
 package casestest
 
 import (

@@ -114,7 +114,7 @@ func NewInProcess(
 		Reseat:     built.cases.Reseat,
 		Activities: acts,
 		Detectors:  a.newSweep(built).Detectors,
-		Duties:     built.cases.NextDuties,
+		Duties:     built.cases.Duties().NextBatch,
 		Remind:     built.remindInApp,
 		Recovery:   built.repairer.Recovery,
 		Jobs:       slicex.FlatMap(built.modules, func(m module.Module) []jobs.Job { return m.Jobs }),

@@ -53,7 +53,7 @@ func (a *App) newSweep(c *services) *ops.Sweep {
 		Now:       func(context.Context) (time.Time, error) { return k.Now(), nil },
 		Watch:     time.Now,
 		Logger:    a.log,
-		Duties:    c.cases.NextDuties,
+		Duties:    c.cases.Duties().NextBatch,
 		Suspect:   s.Suspect,
 	}
 }

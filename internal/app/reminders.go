@@ -33,7 +33,7 @@ func (c *services) queueDigests(ctx context.Context) error {
 
 // listReadableDuties returns the duties that can be read. The sweep reports the others.
 func (c *services) listReadableDuties(ctx context.Context) []awaited.Duty {
-	duties, _ := c.cases.AllDuties(ctx)
+	duties, _ := c.cases.Duties().All(ctx)
 	return duties
 }
 

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/cases/casecache"
 	"gongzhi/internal/cases/damage"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/procedure"
@@ -103,14 +104,14 @@ func (s *Service) loadTaskNews(
 		return nil, err
 	}
 
-	staffing := s.newCachedStaffing()
+	staffing := casecache.Staffing(s.People)
 	var withRecused []record.Task
 	for _, t := range tasks {
 		if len(all[t.ID].People) < 2 {
 			continue
 		}
 
-		version := [2]any{VersionOf(t.Case), s.Clock.Today()}
+		version := [2]any{casecache.VersionOf(t.Case), s.Clock.Today()}
 		recusals, err := s.recusals.Load(ctx, now, t.Case.Number, version, func() ([]taskRecusal, error) {
 			return s.loadRecusals(ctx, t.Case.Number)
 		})

@@ -54,13 +54,13 @@ func (s *Service) ProcedureOfTask(t record.Task) procedure.Procedure {
 // IntakeOf returns the intake that validates a procedure's applications.
 func (s *Service) IntakeOf(ctx context.Context, p procedure.Procedure) (procedure.Intake, error) {
 	if intake, compiled := s.Intakes[p.Kind]; compiled {
-		return s.withInvoiceCheck(intake, p), nil
+		return s.Invoices().WithCheck(intake, p), nil
 	}
 	published, err := s.Definitions.Published(ctx, p.Kind, p.Version)
 	if published == nil {
 		return procedure.Intake{}, cmp.Or[error](err, ErrNoProcedure)
 	}
-	return s.withInvoiceCheck(published.Intake(s.FormReads), p), nil
+	return s.Invoices().WithCheck(published.Intake(s.FormReads), p), nil
 }
 
 // ErrRetired returns the error for filing under a retired procedure.

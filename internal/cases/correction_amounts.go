@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"gongzhi/internal/cases/invoices"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/slicex"
 )
@@ -29,7 +30,7 @@ func (loaded Loaded) isMoney(field string) bool {
 // needs (gained), or only the wrong one (lost).
 func (a *assessment) findOmittedStages() (gained, lost []procedure.Stage) {
 	stagesFor := a.intake.Corrections.StagesForAmount
-	if stagesFor == nil || a.Rework != nil || !isPaidOut(a.Case, a.Loaded.Tasks) {
+	if stagesFor == nil || a.Rework != nil || !invoices.IsPaidOut(a.Case, a.Loaded.Tasks) {
 		return nil, nil
 	}
 

@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"gongzhi/internal/cases/invoices"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
@@ -121,7 +122,7 @@ func (a *assessment) findApprovers(
 	ctx context.Context, approvals []approval,
 ) (approvers []procedure.Confirmer, err error) {
 	for _, of := range approvals {
-		isPaidAmount := a.isOfAmount(of.slip) && isPaidOut(a.Case, a.Loaded.Tasks)
+		isPaidAmount := a.isOfAmount(of.slip) && invoices.IsPaidOut(a.Case, a.Loaded.Tasks)
 		if !a.Case.State.Open() && !isPaidAmount {
 			continue
 		}

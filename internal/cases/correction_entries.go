@@ -8,6 +8,7 @@ import (
 	"strconv"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/cases/casecache"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 )
@@ -347,7 +348,7 @@ func (s *Service) findSubstitutes(ctx context.Context, p casePast) (map[string]p
 		return substitutes, nil
 	}
 
-	staffing := &cachedStaffing{Staffing: s.People, people: map[procedure.Holder][]procedure.Person{}}
+	staffing := casecache.Staffing(s.People)
 	for _, e := range p.entries[1:] {
 		seating, post := s.newSeating(p.Loaded, e.task.Stage, staffing), e.task.Post()
 		vacant, why, err := seating.Check(ctx, post, post.Unit)

@@ -38,7 +38,7 @@ func newDebtor() *workplace {
 // debts returns what the desk lists, which must be what the case's page shows.
 func (w *workplace) debts(t *testing.T) []awaited.Duty {
 	t.Helper()
-	source := w.service.DebtSource()
+	source := w.service.Debts().Source()
 	listed, err := source.List(t.Context(), awaited.DutyFilter{})
 	require.NoError(t, err)
 	ofCase, err := source.OfCase(t.Context(), w.Case)
@@ -122,7 +122,7 @@ func TestOnlyACaseThatIsKnownToOweNothingIsNotReadAgain(t *testing.T) {
 			w := newDebtor()
 			c.change(w)
 
-			_, err := w.service.DebtSource().List(t.Context(), awaited.DutyFilter{User: c.user})
+			_, err := w.service.Debts().Source().List(t.Context(), awaited.DutyFilter{User: c.user})
 
 			require.ErrorIs(t, err, c.failure)
 			assert.Equal(t, c.isMarked, w.IsDebtless)
@@ -138,7 +138,11 @@ func TestWhenADebtIsDue(t *testing.T) {
 		dropped func(*record.Task)
 		want    calendar.Date
 	}{
-		{name: "it is due five working days after the end", dropped: func(*record.Task) {}, want: casestest.InOctober(22)},
+		{
+			name:    "it is due five working days after the end",
+			dropped: func(*record.Task) {},
+			want:    casestest.InOctober(22),
+		},
 		{
 			name:    "an earlier day of the dropped task stands",
 			dropped: func(task *record.Task) { task.Due = endOf(21) },
@@ -233,7 +237,7 @@ func TestWhoSettlesADebt(t *testing.T) {
 			w := newDebtor()
 			c.change(w)
 
-			_, err := w.service.SettleDebt(w.As(t, c.user), casestest.GrantNumber, c.note)
+			_, err := w.service.Debts().Settle(w.As(t, c.user), casestest.GrantNumber, c.note)
 
 			require.Equal(t, c.want, casestest.RefusalCode(t, err))
 			require.Equal(t, c.want == casestest.Accepted, w.Settlement != nil)

@@ -11,6 +11,11 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases/awaited"
+	"gongzhi/internal/cases/casecache"
+	"gongzhi/internal/cases/debts"
+	"gongzhi/internal/cases/invoices"
+	"gongzhi/internal/cases/printing"
+	"gongzhi/internal/cases/sweep"
 	"gongzhi/internal/clock"
 	"gongzhi/internal/document"
 	"gongzhi/internal/notify"
@@ -29,8 +34,8 @@ type Service struct {
 	Reader    Reader
 	People    People
 	Lists     Lists
-	Templates Templates
-	Serials   Serials
+	Templates printing.Templates
+	Serials   printing.Serials
 	Commands  Commands
 	Drafts    Drafts
 	Files     Files
@@ -39,7 +44,7 @@ type Service struct {
 	Engine    Engine
 	Simulator Simulator
 	Reseating Reseating
-	Settings  Settings
+	Settings  sweep.Settings
 
 	Catalog func() []procedure.Procedure
 	Intakes map[procedure.Kind]procedure.Intake
@@ -68,22 +73,23 @@ type Service struct {
 	FilesEarlierSteps bool
 
 	pinnedRules pinnedCache
-	authors     Cache[[]money.Author]
-	recusals    Cache[[]taskRecusal] // see loadTaskNews
-	swept       Cache[struct{}]      // see sweepReadyTasks
-	// wordOnlyTemplates holds the answers of isWordOnly by document.TemplateVersion, which never changes.
+	authors     casecache.Cache[[]money.Author]
+	recusals    casecache.Cache[[]taskRecusal] // see loadTaskNews
+	swept       casecache.Cache[struct{}]      // see sweepReadyTasks
+	// wordOnlyTemplates holds the answers of printing.Service.IsWordOnly.
 	wordOnlyTemplates sync.Map
 	// hasDebt holds whether the end of a case has left a debt.
-	hasDebt  Cache[bool]
-	readable Cache[struct{}] // see OmitUnreadable
+	hasDebt  casecache.Cache[bool]
+	readable casecache.Cache[struct{}] // see OmitUnreadable
 
-	invoices     Cache[InvoiceUse]
-	noticeBoards Cache[*procedure.NoticeBoard] // without the marks of extensions
+	invoiceUses  casecache.Cache[invoices.Use]
+	noticeBoards casecache.Cache[*procedure.NoticeBoard] // without the marks of extensions
 }
 
 // Reader reads single cases and what they are checked against. Refusals are *procedure.Error; any other error is
 // internal. Methods that take only a number are called after Case or CaseDesk has checked the scope.
 type Reader interface {
+	debts.Reader
 	procedure.ClaimReader
 	Attachments(ctx context.Context, ids []string) ([]record.Attachment, error)
 	// Calendar returns a version of the calendar. The empty version means the current one.
@@ -134,8 +140,6 @@ type Reader interface {
 	HaltedSince(ctx context.Context, number string) (*time.Time, error)
 	// Preparations returns the preparations of some units, newest first, without those submitted before since.
 	Preparations(ctx context.Context, units []string, since time.Time) ([]record.Preparation, error)
-	// CaseSettlement returns the settlement of a case's debt, or nil.
-	CaseSettlement(ctx context.Context, number string) (*record.Settlement, error)
 	// Superiors returns, by task id, the post to which each open task of a case can be reported; it is zero
 	// if there is none.
 	Superiors(
@@ -167,6 +171,7 @@ type People interface {
 
 // Lists reads many cases or tasks at once, for the workbench and the list of cases.
 type Lists interface {
+	debts.Lists
 	Cases(ctx context.Context, scope record.Scope, filter record.CaseFilter) (record.Page[record.Case], error)
 	Counts(ctx context.Context, scope record.Scope, today string) (record.Counts, error)
 	CountLateOfOthers(ctx context.Context, scope record.Scope, now time.Time) (int, error)
@@ -220,28 +225,10 @@ type Lists interface {
 	WaitingPreparations(ctx context.Context, units []string) ([]record.Preparation, error)
 	// UnlistedCases returns the open cases whose admitted work has left the district's list without their doing.
 	UnlistedCases(ctx context.Context, today calendar.Date) ([]record.Case, error)
-	// UnsettledCases returns the withdrawn and terminated cases of some kinds and units (nil: all) that have no
-	// settlement and are not marked as debtless.
-	UnsettledCases(ctx context.Context, kinds []procedure.Kind, units []string) ([]record.Case, error)
 	// StuckCauses returns, by case number, the causes of the incidents that hold the cases.
 	StuckCauses(ctx context.Context, numbers []string) (map[string][]record.Focus, error)
 	WarnedPaymentsOf(ctx context.Context, numbers []string) (map[string][]record.WarnedPayment, error)
 	Tasks(ctx context.Context, scope record.Scope, filter record.TaskFilter) (record.Page[record.Task], error)
-}
-
-// Templates reads the districts' templates of documents.
-type Templates interface {
-	// DocumentTemplateFile returns the Word file of a version, or nil for the built-in template.
-	DocumentTemplateFile(ctx context.Context, v document.TemplateVersion) ([]byte, error)
-	DocumentTemplates(ctx context.Context, district string) (document.Versions, error)
-}
-
-// Serials numbers documents (发文字号).
-type Serials interface {
-	// NumberDocument returns a document's number. At the first call for it, it takes the next number of the series.
-	NumberDocument(ctx context.Context, id document.Identity, series document.Series) (string, error)
-	// DocumentNumber returns the number that a document has taken, or "".
-	DocumentNumber(ctx context.Context, id document.Identity) (string, error)
 }
 
 // Definitions reads published definitions.
@@ -274,6 +261,7 @@ type Filed struct {
 
 // Commands stores officials' commands before they are sent to the engine.
 type Commands interface {
+	debts.Writer
 	// SubmitCommand stores a command idempotently. For a known id with the same Request digest it returns the stored
 	// command and fresh = false. If the digest differs, it fails with idempotency.conflict.
 	SubmitCommand(ctx context.Context, c record.Command) (stored record.Command, fresh bool, err error)
@@ -283,19 +271,12 @@ type Commands interface {
 	// MarkCopyRead stores the command that marks a copy of a closed case as read, together with its effect. It is
 	// idempotent in the same way.
 	MarkCopyRead(ctx context.Context, c record.Command) (stored record.Command, fresh bool, err error)
-	// AddSettlement stores and audits the settlement of a closed case's debt, and tells the creditors. It replaces only
-	// one that has been disputed.
-	AddSettlement(ctx context.Context, c record.Case, settled record.Settlement, creditors []procedure.Holder) error
-	// DisputeSettlement stores and audits settled.Dispute. It refuses a second one.
-	DisputeSettlement(ctx context.Context, number string, settled record.Settlement) error
 	// AddFileWithdrawal stores and audits a withdrawal, and tells superior unless it is zero. It refuses a second one.
 	AddFileWithdrawal(ctx context.Context, c record.Case, w record.FileWithdrawal, superior procedure.Holder) error
 	// AddFileReplacement does the same for w.Replacement, and adds its files to the case.
 	AddFileReplacement(ctx context.Context, c record.Case, w record.FileWithdrawal, superior procedure.Holder) error
 	// ChangeClerks stores and audits a change of a case's clerks, and tells those concerned. It is idempotent.
 	ChangeClerks(ctx context.Context, change record.ClerkChange) error
-	// MarkDebtless records that some cases owe nothing. The mark of each holds until its next event.
-	MarkDebtless(ctx context.Context, cases []record.Case) error
 	// SettleCommand records the outcome of a pending command. The first outcome wins.
 	SettleCommand(ctx context.Context, id string, end record.CommandEnd) error
 }

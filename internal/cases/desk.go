@@ -70,3 +70,12 @@ type OpenTask struct {
 	// Preparable means that the user may draft its answer for the holder (代拟).
 	Preparable bool
 }
+
+// CountsWithDuties returns Counts with the number of the user's duties.
+func (s *Service) CountsWithDuties(ctx context.Context, who *access.Principal) (record.Counts, error) {
+	counts, err := s.Counts(ctx, who)
+	if err != nil {
+		return counts, err
+	}
+	return s.Duties().AddToCounts(ctx, who, counts), nil
+}

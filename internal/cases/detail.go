@@ -219,7 +219,8 @@ func (b *detailBuilder) addFiling(ctx context.Context) error {
 	if b.detail.Filing, err = b.service.loadFilingView(ctx, b.loaded); err != nil {
 		return err
 	}
-	b.detail.Filing.Warnings, err = b.service.renewInvoiceWarnings(ctx, b.loaded, b.detail.Filing.Warnings)
+	b.detail.Filing.Warnings, err = b.service.Invoices().
+		RenewWarnings(ctx, b.loaded.InvoiceClaim(), b.detail.Filing.Warnings)
 	return err
 }
 
@@ -319,14 +320,14 @@ func (b *detailBuilder) addSummaries(ctx context.Context) error {
 // its children.
 func (b *detailBuilder) addRemainingWork(ctx context.Context) error {
 	var err error
-	if b.detail.Duties, err = b.service.listCaseDuties(ctx, b.loaded.Case); err != nil {
+	if b.detail.Duties, err = b.service.Duties().OfCase(ctx, b.loaded.Case); err != nil {
 		return err
 	}
-	if b.detail.Settlement, err = b.service.loadSettlement(ctx, b.loaded.Case); err != nil {
+	if b.detail.Settlement, err = b.service.Debts().Settlement(ctx, b.loaded.Case); err != nil {
 		return err
 	}
 	if b.detail.Settlement.Stands() {
-		if _, b.detail.MayDispute, err = b.service.findCreditor(ctx, b.loaded.Case); err != nil {
+		if _, b.detail.MayDispute, err = b.service.Debts().FindCreditor(ctx, b.loaded.Case); err != nil {
 			return err
 		}
 	}

@@ -152,7 +152,7 @@ func (s *Service) Documents(ctx context.Context, number string) ([]DocumentView,
 			v.At = d.At
 			v.WaitsFor = ""
 			v.NewerTemplate = templates.ChangedSince(k.Key, d.At)
-			v.WordOnly = s.isWordOnly(ctx, k, templates.InForce(k.Key, d.At))
+			v.WordOnly = s.Printing().IsWordOnly(ctx, k, templates.InForce(k.Key, d.At))
 		}
 		views = append(views, v)
 	})
@@ -221,9 +221,9 @@ func (s *Service) FillDocuments(ctx context.Context, key string, choice Document
 		all = slices.DeleteFunc(all, func(d chosen) bool { return d.Used })
 	}
 
-	p := s.newPrinter(k, choice.Current)
+	p := s.Printing().NewPrinter(k, choice.Current)
 	for _, d := range all {
-		if err := p.addDocument(d.loaded.ScopedContext(ctx), d.loaded.Case, d.Document); err != nil {
+		if err := p.AddDocument(d.loaded.ScopedContext(ctx), d.loaded.Case, d.Document); err != nil {
 			return nil, err
 		}
 
@@ -281,8 +281,8 @@ func (s *Service) archiveDocuments(ctx context.Context, loaded Loaded, list *Arc
 			File: true,
 			Link: urlpath.API + "/documents/" + k.Key + "/docx?" + query.Encode(),
 			Content: func(ctx context.Context) ([]byte, error) {
-				p := s.newPrinter(k, false)
-				if err := p.addDocument(loaded.ScopedContext(ctx), loaded.Case, d); err != nil {
+				p := s.Printing().NewPrinter(k, false)
+				if err := p.AddDocument(loaded.ScopedContext(ctx), loaded.Case, d); err != nil {
 					return nil, err
 				}
 				return p.Word(), nil

@@ -43,7 +43,7 @@ func TestADutyGoesToTheFirstPostThatCanDoIt(t *testing.T) {
 			}
 			w.service.DutySources = []awaited.DutySource{sourceOf(nil, duty)}
 
-			duties, err := w.service.AllDuties(t.Context())
+			duties, err := w.service.Duties().All(t.Context())
 
 			require.NoError(t, err)
 			require.Len(t, duties, 1)
@@ -67,7 +67,7 @@ func TestAFailingSourceHidesNoOtherDuty(t *testing.T) {
 		sourceOf(nil, awaited.Duty{Key: "sooner", Day: casestest.InOctober(16)}),
 	}
 
-	duties, err := w.service.AllDuties(t.Context())
+	duties, err := w.service.Duties().All(t.Context())
 
 	assert.ErrorIs(t, err, failure)
 	assert.Equal(t, []string{"sooner", "later"}, slicex.Map(duties, func(d awaited.Duty) string { return d.Key }))
@@ -88,7 +88,7 @@ func TestADutyThatCannotBePlannedHidesNoOther(t *testing.T) {
 		sourceOf(nil, awaited.Duty{Key: "bad"}, awaited.Duty{Key: "good", Day: casestest.InOctober(16)}),
 	}
 
-	duties, err := w.service.AllDuties(t.Context())
+	duties, err := w.service.Duties().All(t.Context())
 
 	assert.ErrorContains(t, err, "bad：no rules")
 	assert.Equal(t, []string{"good"}, slicex.Map(duties, func(d awaited.Duty) string { return d.Key }))

@@ -114,7 +114,7 @@ func (s *Service) ListLapseDuties(ctx context.Context, c record.Case, last calen
 		duty.Holders = append(duty.Holders, procedure.Holder{Unit: code, Role: procedure.AdmissionOffice})
 	}
 
-	if duty.Holders, err = s.listHeldPosts(ctx, duty, s.People); len(duty.Holders) == 0 {
+	if duty.Holders, err = s.Duties().ListHeldPosts(ctx, duty, s.People); len(duty.Holders) == 0 {
 		return nil, err
 	}
 	return []awaited.Duty{duty}, nil

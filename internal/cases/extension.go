@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/cases/awaited"
+	"gongzhi/internal/cases/invoices"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
@@ -46,7 +47,7 @@ type Extension struct {
 	// and not the form.
 	Payment func(ctx context.Context, t record.Task) (_ *awaited.Payment, isBooked bool, _ error)
 	// PaidInvoices returns the invoices that only the module's own tables have. It is called for every procedure.
-	PaidInvoices func(ctx context.Context) ([]InvoiceUse, error)
+	PaidInvoices func(ctx context.Context) ([]invoices.Use, error)
 	// MatterFacts returns the facts that only the module's own tables have. They come first in the matter of a case.
 	MatterFacts func(ctx context.Context, c record.Case) ([]procedure.MatterFact, error)
 	// Brief adds what only the module's own tables have to the brief of a stage. The empty stage is the approval form.

@@ -274,3 +274,9 @@ func (s *Service) FindProcedure(ctx context.Context, kind procedure.Kind, caseOr
 	}
 	return procedure.Procedure{}
 }
+
+// ScopedContext returns a context whose principal has only the posts that see the case. Routes that name
+// several cases need it.
+func (loaded Loaded) ScopedContext(ctx context.Context) context.Context {
+	return access.NewContext(ctx, loaded.Who)
+}

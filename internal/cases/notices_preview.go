@@ -152,7 +152,7 @@ func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInp
 			Day:    s.Clock.Today(),
 		}
 
-		filled, err := s.FillNotice(ctx, shown, "")
+		filled, err := s.Printing().FillNotice(ctx, shown, "")
 		if err != nil {
 			return nil, err
 		}

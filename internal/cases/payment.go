@@ -102,7 +102,7 @@ func (s *Service) describePayment(
 		return nil, err
 	}
 
-	ofInvoices, err := s.doubtInvoicesToPay(ctx, loaded, name, form, payment.Hidden)
+	ofInvoices, err := s.Invoices().DoubtToPay(ctx, loaded.InvoiceClaim(), name, form, payment.Hidden)
 	if err != nil {
 		return nil, err
 	}
@@ -170,7 +170,7 @@ func (s *Service) addPaymentDoubts(ctx context.Context, loaded Loaded, t record.
 		return err
 	}
 
-	ofInvoices, err := s.doubtInvoicesToPay(ctx, loaded, t.Stage, form, payment.Hidden)
+	ofInvoices, err := s.Invoices().DoubtToPay(ctx, loaded.InvoiceClaim(), t.Stage, form, payment.Hidden)
 	if err != nil {
 		return err
 	}

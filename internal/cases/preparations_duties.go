@@ -29,7 +29,7 @@ func (s *Service) ListSigningDuties(ctx context.Context, f awaited.DutyFilter) (
 		}
 
 		post := procedure.Holder{Unit: p.Unit, Role: p.Role}
-		signers, err := s.nameIncumbents(ctx, post) // a deputy files nothing
+		signers, err := s.Duties().NameIncumbents(ctx, post) // a deputy files nothing
 		if err != nil {
 			return nil, err
 		}

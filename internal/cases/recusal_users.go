@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/cases/casecache"
 	"gongzhi/internal/cases/damage"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
@@ -15,7 +16,7 @@ import (
 // whoever entered amounts or payees, because they might act as deputies. A case whose procedure or parties cannot be
 // loaded is logged and skipped.
 func (s *Service) RecusedUsers(ctx context.Context, numbers []string) (map[string][]string, error) {
-	staffing := s.newCachedStaffing()
+	staffing := casecache.Staffing(s.People)
 	recused := map[string][]string{}
 	for _, number := range numbers {
 		recusals, err := s.loadRecusals(ctx, number)

@@ -151,7 +151,7 @@ func (s Scheduler) fileForUnit(
 	stored, err := s.Cases.fileApplication(ctx, Application{
 		CaseInput: CaseInput{Kind: p.Kind, Form: form},
 		Call:      idempotency.ForKey(key),
-		Intake:    s.Cases.withInvoiceCheck(published.Intake(s.Cases.FormReads), published.Procedure),
+		Intake:    s.Cases.Invoices().WithCheck(published.Intake(s.Cases.FormReads), published.Procedure),
 		Filer:     who,
 	})
 	if err != nil {

@@ -53,28 +53,6 @@ func (s *Service) hasConfirmingTask(desk record.Desk) bool {
 	})
 }
 
-// cachedStaffing reads the people of each post once: posts are few and tasks are many.
-type cachedStaffing struct {
-	procedure.Staffing
-	people map[procedure.Holder][]procedure.Person
-}
-
-func (s *Service) newCachedStaffing() *cachedStaffing {
-	return &cachedStaffing{Staffing: s.People, people: map[procedure.Holder][]procedure.Person{}}
-}
-
-// Incumbents returns the people who hold a post. The cache ignores day, so use one cachedStaffing for one day only.
-func (c *cachedStaffing) Incumbents(ctx context.Context, h procedure.Holder, day string) ([]procedure.Person, error) {
-	if people, known := c.people[h]; known {
-		return people, nil
-	}
-	people, err := c.Staffing.Incumbents(ctx, h, day)
-	if err == nil {
-		c.people[h] = people
-	}
-	return people, err
-}
-
 // reseatCase sends the reseat commands that bring one case's tasks up to date with today's posts and recusals.
 func (s *Service) reseatCase(ctx context.Context, number string, staffing procedure.Staffing) error {
 	desk, err := s.Reader.CurrentDesk(ctx, access.Everything, number)

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"time"
 
+	"gongzhi/internal/cases/casecache"
+	"gongzhi/internal/cases/sweep"
 	"gongzhi/internal/platform/each"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
@@ -90,7 +92,7 @@ func (s *Service) Reseat(ctx context.Context) error {
 	}
 	pass := s.newSeatingPass()
 	for _, list := range slices.Concat(urgent, others) {
-		err := s.withPosition(ctx, "reseat."+list.name, func(after string) (string, error) {
+		err := sweep.WithPosition(ctx, s.Settings, "reseat."+list.name, func(after string) (string, error) {
 			return pass.compareList(ctx, list, after)
 		})
 		if err != nil {
@@ -166,7 +168,7 @@ type seatingPass struct {
 }
 
 func (s *Service) newSeatingPass() *seatingPass {
-	return &seatingPass{service: s, staffing: s.newCachedStaffing(), compared: map[string]bool{}}
+	return &seatingPass{service: s, staffing: casecache.Staffing(s.People), compared: map[string]bool{}}
 }
 
 // compareList compares the cases that follow position. It returns the last case that it began, or "" at

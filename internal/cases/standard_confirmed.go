@@ -51,7 +51,7 @@ func (s *Service) findIntakeAt(ctx context.Context, loaded Loaded, stage string)
 		return procedure.Intake{}, err
 	}
 	if standard != nil && standard.IsComputedAt(stage) {
-		return s.withInvoiceCheck(standard.Rebased().Intake(s.FormReads), loaded.Proc), nil
+		return s.Invoices().WithCheck(standard.Rebased().Intake(s.FormReads), loaded.Proc), nil
 	}
 	return s.IntakeOf(ctx, loaded.Proc)
 }

@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/internal/cases/awaited"
 	"gongzhi/internal/cases/damage"
+	"gongzhi/internal/cases/invoices"
 	"gongzhi/internal/payments/money"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
@@ -201,7 +202,7 @@ func (s *Service) hasMoneyWarning(ctx context.Context, loaded Loaded, t record.T
 	ofFiling, err := s.loadWarnings(ctx, loaded, filing)
 	stage, _ := loaded.Proc.Stage(t.Stage)
 	if err == nil && !stage.CanPay() { // ofPayment has covered the invoices
-		ofFiling, err = s.renewInvoiceWarnings(ctx, loaded, ofFiling)
+		ofFiling, err = s.Invoices().RenewWarnings(ctx, loaded.InvoiceClaim(), ofFiling)
 	}
 	isShown := func(f procedure.Finding) bool { return !slices.Contains(hidden, f.RootField()) }
 	return len(listMoneyWarnings(loaded.Proc, t, doubts, slicex.Filter(ofFiling, isShown))) > 0, err
@@ -218,13 +219,13 @@ func listMoneyWarnings(
 	}
 
 	found := procedure.Findings(slicex.Filter(ofFiling, func(f procedure.Finding) bool {
-		if isInvoiceRepeated(f) {
+		if invoices.IsRepeated(f) {
 			return !stage.CanPay() // describePayment tells the payer
 		}
 		return !f.Doubt && slices.Contains(p.TypedMoney(), f.RootField())
 	}))
 	for _, doubt := range doubts {
-		isJudgedAnew := doubt.Code == codeInvoiceRepeated || (stage.CanPay() && money.IsDoubt(doubt.Code))
+		isJudgedAnew := doubt.Code == invoices.CodeRepeated || (stage.CanPay() && money.IsDoubt(doubt.Code))
 		if !isJudgedAnew {
 			found.Warn(doubt.Code, "", "%s：%s", doubt.Title, doubt.Message)
 		}

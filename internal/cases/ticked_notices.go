@@ -48,10 +48,10 @@ func (s *Service) FillNoticeList(
 		return nil, nil, err
 	}
 	latest := slices.MaxFunc(listed, func(a, b noticedoc.Listed) int { return a.From.Compare(b.From) })
-	p := s.newPrinter(noticedoc.ListKind(), true)
+	p := s.Printing().NewPrinter(noticedoc.ListKind(), true)
 	p.Title = list.Title
 
-	return &p.File, left, p.addDocument(ctx, record.Case{District: latest.District}, document.Document[any]{
+	return &p.File, left, p.AddDocument(ctx, record.Case{District: latest.District}, document.Document[any]{
 		At:    latest.From,
 		Draft: true, // a poster is not stored, so it cannot keep a number
 		Data:  func(context.Context) (any, error) { return list, nil },

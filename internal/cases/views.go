@@ -86,7 +86,7 @@ type CaseDetail struct {
 	Stages       []record.Stage     `json:"stages" doc:"the stages that the case has entered, one item for each round"`
 	Tasks        []TaskView         `json:"tasks" doc:"the tasks of the case, both open and ended"`
 	ChildTasks   []TaskRow          `json:"child_tasks,omitempty" doc:"the session's open tasks in its child cases"`
-	Duties       []DutyView         `json:"duties,omitempty" doc:"the work that is owed in the case besides its tasks, also after its end"`
+	Duties       []awaited.DutyView `json:"duties,omitempty" doc:"the work that is owed in the case besides its tasks, also after its end"`
 	Clerks       []record.Clerk     `json:"clerks,omitempty" doc:"the namings of clerks (经办人), oldest first, with those that have ended"`
 	Settlement   *record.Settlement `json:"settlement,omitempty" doc:"the settlement of what the case owed when it was withdrawn or terminated"`
 	MayDispute   bool               `json:"may_dispute,omitempty" doc:"whether the session's unit was owed that money, and can say that it has not come"`

@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"gongzhi/internal/cases/invoices"
 	"gongzhi/internal/payments/money"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
@@ -117,12 +118,12 @@ func listWarnings(
 	if len(t.Answers()) > 1 && d.Case.State == procedure.Running && len(d.Notices) == 0 {
 		found = slices.DeleteFunc(slices.Clone(d.Filing.Warnings), func(f procedure.Finding) bool {
 			// a doubt that stands is in d.Warnings, and describePayment tells the payer of invoices
-			return f.Doubt || warned.Excludes(f.Code, stage.Name) || (isInvoiceRepeated(f) && stage.CanPay())
+			return f.Doubt || warned.Excludes(f.Code, stage.Name) || (invoices.IsRepeated(f) && stage.CanPay())
 		})
 	}
 
 	for _, doubt := range d.Warnings {
-		isJudgedAnew := money.IsDoubt(doubt.Code) || doubt.Code == codeInvoiceRepeated
+		isJudgedAnew := money.IsDoubt(doubt.Code) || doubt.Code == invoices.CodeRepeated
 		if !isJudgedAnew && warned.ShowsDoubt(doubt.Code, doubt.Irregular, stage) {
 			found.Warn(doubt.Code, "", "%s：%s", doubt.Title, doubt.Message)
 		}

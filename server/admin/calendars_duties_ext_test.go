@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/awaited"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/slicex"
 	"gongzhi/server/servertest"
@@ -27,7 +27,7 @@ func TestAdministratorsAreAskedForTheHolidays(t *testing.T) {
 		w.Clock = procedure.Clock{Since: w.Now, At: servertest.Monday, Speed: 1} // the posts are held in case time
 	}
 	daysAsked := func(login string) []string {
-		return slicex.FilterMap(w.DutiesOf(login), func(d cases.DutyView) (string, bool) {
+		return slicex.FilterMap(w.DutiesOf(login), func(d awaited.DutyView) (string, bool) {
 			return d.Day, d.Page == "/admin/calendars"
 		})
 	}

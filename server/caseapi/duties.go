@@ -3,7 +3,7 @@ package caseapi
 import (
 	"context"
 
-	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/awaited"
 	"gongzhi/server/rest"
 )
 
@@ -13,9 +13,9 @@ type dutiesInput struct {
 	Box string `query:"box" enum:"todo,overdue" default:"todo" doc:"the list to read. todo: the caller's own; overdue: the late ones that he holds or that are reported to him"`
 }
 
-func (s *Service) listDuties(ctx context.Context, in *dutiesInput) (*rest.Reply[[]cases.DutyView], error) {
+func (s *Service) listDuties(ctx context.Context, in *dutiesInput) (*rest.Reply[[]awaited.DutyView], error) {
 	if in.Box == "overdue" {
-		return rest.ReplyOf(s.Cases.LateDuties(ctx))
+		return rest.ReplyOf(s.Cases.Duties().Late(ctx))
 	}
-	return rest.ReplyOf(s.Cases.OwnDuties(ctx))
+	return rest.ReplyOf(s.Cases.Duties().Own(ctx))
 }

@@ -97,7 +97,7 @@ func (s *Service) downloadNotice(ctx context.Context, in *rest.IDPath) (*rest.St
 	if n.Case != "" {
 		cases.NotePaper(ctx, record.Case{Number: n.Case, Title: n.Title, Unit: n.District})
 	}
-	return streamWord(s.Cases.FillNotice(ctx, n, reply.Body.PublicLink))
+	return streamWord(s.Cases.Printing().FillNotice(ctx, n, reply.Body.PublicLink))
 }
 
 // previewNotice returns a notice as an HTML page for printing. The notice's own page shows it, so it is not recorded.
@@ -106,5 +106,5 @@ func (s *Service) previewNotice(ctx context.Context, in *rest.IDPath) (*rest.Str
 	if err != nil {
 		return nil, err
 	}
-	return streamHTML(s.Cases.FillNotice(ctx, reply.Body.Notice, reply.Body.PublicLink))
+	return streamHTML(s.Cases.Printing().FillNotice(ctx, reply.Body.Notice, reply.Body.PublicLink))
 }

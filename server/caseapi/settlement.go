@@ -15,7 +15,7 @@ type SettlementInput struct {
 func (s *Service) settleDebt(
 	ctx context.Context, in *rest.CaseBody[SettlementInput],
 ) (*rest.Reply[record.Settlement], error) {
-	return rest.ReplyOf(s.Cases.SettleDebt(ctx, in.Number, in.Body.Note))
+	return rest.ReplyOf(s.Cases.Debts().Settle(ctx, in.Number, in.Body.Note))
 }
 
 // DisputeInput disputes the settlement of a case.
@@ -26,5 +26,5 @@ type DisputeInput struct {
 func (s *Service) disputeSettlement(
 	ctx context.Context, in *rest.CaseBody[DisputeInput],
 ) (*rest.Reply[record.Settlement], error) {
-	return rest.ReplyOf(s.Cases.DisputeSettlement(ctx, in.Number, in.Body.Note))
+	return rest.ReplyOf(s.Cases.Debts().Dispute(ctx, in.Number, in.Body.Note))
 }

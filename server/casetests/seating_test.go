@@ -111,7 +111,7 @@ func TestTheDutiesOfASkippedDistrictAreReadFirstInTheNextSweep(t *testing.T) {
 				return nil, ctx.Err()
 			},
 		}}
-		batch, err := w.App.Cases.NextDuties(ctx)
+		batch, err := w.App.Cases.Duties().NextBatch(ctx)
 		require.ErrorIs(t, err, context.Canceled)
 		return batch, units
 	}

@@ -43,7 +43,7 @@ func (s *Service) listReviewDuties(ctx context.Context, _ awaited.DutyFilter) ([
 			Since:    p.At,
 			Pressing: true,
 		}
-		if d.Holders, err = s.Cases.FindOfficers(ctx, p.District, access.Reviewers, d.Except...); err != nil {
+		if d.Holders, err = s.Cases.Duties().FindOfficers(ctx, p.District, access.Reviewers, d.Except...); err != nil {
 			return nil, err
 		}
 		return []awaited.Duty{d}, nil
@@ -79,7 +79,7 @@ func (s *Service) listMigrationDuties(ctx context.Context, _ awaited.DutyFilter)
 			return nil, nil
 		}
 
-		if d.Holders, err = s.Cases.FindOfficers(ctx, p.District, access.Reviewers, d.Except...); err != nil {
+		if d.Holders, err = s.Cases.Duties().FindOfficers(ctx, p.District, access.Reviewers, d.Except...); err != nil {
 			return nil, err
 		}
 		return []awaited.Duty{d}, nil

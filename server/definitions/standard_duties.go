@@ -127,7 +127,7 @@ func (s *Service) findAdministrators(ctx context.Context, p procedure.Procedure)
 		return nil, err
 	}
 	tree := record.Tree(units)
-	all, err := s.Cases.FindOfficers(ctx, p.District, []procedure.Role{procedure.Admin})
+	all, err := s.Cases.Duties().FindOfficers(ctx, p.District, []procedure.Role{procedure.Admin})
 	for _, street := range []string{tree.Successor(p.Street), ""} {
 		own := slicex.Filter(all, func(h procedure.Holder) bool { return tree.StreetOf(h.Unit) == street })
 		if len(own) > 0 {

@@ -9,6 +9,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/access/partial"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/casecache"
 	"gongzhi/internal/cases/damage"
 	"gongzhi/internal/elections"
 	"gongzhi/internal/procedure"
@@ -36,13 +37,13 @@ type plannedElection struct {
 // scheduleVersion is what a cached schedule depends on. It stays valid until the election has a new event, the day ends
 // or the calendar changes.
 type scheduleVersion struct {
-	kase     cases.Version
+	kase     casecache.Version
 	today    calendar.Date
 	calendar string
 }
 
 func scheduleVersionOf(kase record.Case, today calendar.Date, calendarVersion string) scheduleVersion {
-	return scheduleVersion{kase: cases.VersionOf(kase), today: today, calendar: calendarVersion}
+	return scheduleVersion{kase: casecache.VersionOf(kase), today: today, calendar: calendarVersion}
 }
 
 // listElectionCases returns the visible cases that match f, of all procedures on the elections board.

@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/casecache"
 	"gongzhi/internal/elections"
 	"gongzhi/internal/record"
 )
@@ -60,7 +60,7 @@ func TestPlannedElections(t *testing.T) {
 	t.Parallel()
 	day := calendar.Date{Year: 2026, Month: 11, Day: 22}
 	kase := record.Case{Seq: 3, ChangedAt: day.Start()}
-	var schedules cases.Cache[plannedElection]
+	var schedules casecache.Cache[plannedElection]
 	schedules.Put("a", scheduleVersionOf(kase, day, "1"), plannedElection{})
 
 	for name, row := range map[string]struct {

@@ -8,6 +8,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/casecache"
 	"gongzhi/internal/clock"
 	"gongzhi/internal/elections"
 	"gongzhi/internal/notify"
@@ -43,10 +44,10 @@ type Deps struct {
 // Service holds the handlers.
 type Service struct {
 	Deps
-	offices     cases.Cache[[]elections.Office] // keyed by community
-	elections   cases.Cache[plannedElection]
-	heldUp      cases.Cache[heldUpPoll]
-	communities cases.Cache[string] // whose offices a case is about
+	offices     casecache.Cache[[]elections.Office] // keyed by community
+	elections   casecache.Cache[plannedElection]
+	heldUp      casecache.Cache[heldUpPoll]
+	communities casecache.Cache[string] // whose offices a case is about
 }
 
 // New returns the service.

@@ -74,7 +74,7 @@ func (s *Service) listPostDutiesIn(
 	}
 
 	d := awaited.Duty{Title: "换届后调整岗位", Page: "/admin/users"}
-	if d.Holders, err = s.Cases.FindOfficers(ctx, community, []procedure.Role{procedure.Admin}); err != nil {
+	if d.Holders, err = s.Cases.Duties().FindOfficers(ctx, community, []procedure.Role{procedure.Admin}); err != nil {
 		return nil, err
 	}
 	if d.Since, d.Day, err = s.datePostDuty(ctx, cases); err != nil {

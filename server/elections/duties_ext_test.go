@@ -58,7 +58,7 @@ func TestAnUnreadableCommunityHoldsUpNoOther(t *testing.T) {
 	})
 	fileAbout(w, t, election.Kind, "0102")
 	for range 2 { // the second time, the failure is known
-		_, err := w.App.Cases.AllDuties(t.Context())
+		_, err := w.App.Cases.Duties().All(t.Context())
 		require.ErrorIs(t, err, unreadable)
 	}
 	require.Equal(t, []string{"0101", "0102"}, asked)

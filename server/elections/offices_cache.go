@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"slices"
 
-	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/casecache"
 	"gongzhi/internal/elections"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
@@ -20,8 +20,8 @@ import (
 func (s *Service) loadCachedOffices(
 	ctx context.Context, community string, own, disputes []record.Case,
 ) ([]elections.Office, error) {
-	versions := slicex.Index(slices.Concat(own, disputes), func(c record.Case) (string, cases.Version) {
-		return c.Number, cases.VersionOf(c)
+	versions := slicex.Index(slices.Concat(own, disputes), func(c record.Case) (string, casecache.Version) {
+		return c.Number, casecache.VersionOf(c)
 	})
 	version := fmt.Sprint(s.Clock.Today(), versions) // a map is printed in the order of its keys
 	return s.offices.Load(ctx, s.Clock.Now(), community, version, func() ([]elections.Office, error) {

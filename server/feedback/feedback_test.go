@@ -151,7 +151,7 @@ func TestFeedbackWaitsAndExpires(t *testing.T) {
 	require.Len(t, list(w.As("clerk"), "/me/feedback"), 2)
 
 	later(day)
-	duties, err := w.App.Cases.AllDuties(t.Context())
+	duties, err := w.App.Cases.Duties().All(t.Context())
 	require.NoError(t, err)
 	require.Zero(t, duties[0].Superior, "only its readers know of it")
 

@@ -88,7 +88,7 @@ func (s *Service) newProposalDuty(ctx context.Context, p ops.Proposal) (awaited.
 		}
 	}
 
-	d.Holders, err = s.Cases.FindOfficers(ctx, unit, roles, d.Except...)
+	d.Holders, err = s.Cases.Duties().FindOfficers(ctx, unit, roles, d.Except...)
 	return d, err
 }
 
@@ -113,7 +113,7 @@ func (s *Service) listBatchDuties(ctx context.Context, _ awaited.DutyFilter) ([]
 			Except: []string{b.By},
 			Since:  b.At,
 		}
-		if d.Holders, err = s.Cases.FindOfficers(ctx, path.Base(b.Area), access.Confirmers, b.By); err != nil {
+		if d.Holders, err = s.Cases.Duties().FindOfficers(ctx, path.Base(b.Area), access.Confirmers, b.By); err != nil {
 			return nil, err
 		}
 		return []awaited.Duty{d}, nil

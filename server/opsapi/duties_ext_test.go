@@ -5,7 +5,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/awaited"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/slicex"
 	"gongzhi/server/servertest"
@@ -35,6 +35,6 @@ func TestConfirmationsAreOnTheDesksOfThoseWhoMayGiveThem(t *testing.T) {
 		"clerk":     nil,
 	} {
 		require.ElementsMatch(t, want,
-			slicex.Map(w.DutiesOf(login), func(d cases.DutyView) string { return d.ID }), login)
+			slicex.Map(w.DutiesOf(login), func(d awaited.DutyView) string { return d.ID }), login)
 	}
 }

@@ -122,7 +122,7 @@ func TestAClerkOwesTheDraftOfADecisionUntilSheHandsItIn(t *testing.T) {
 	for w, stage := range map[*pollstest.Voting]procedure.Stage{preparing: consent.Scheme, counted: consent.Settle} {
 		openTask(w, stage, directorsPost)
 
-		duties, err := w.App.Cases.AllDuties(t.Context())
+		duties, err := w.App.Cases.Duties().All(t.Context())
 		require.NoError(t, err)
 		require.Len(t, duties, 1)
 		require.Equal(t, "代拟意见", duties[0].Title)

@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/awaited"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/polls/ballot"
 	"gongzhi/internal/polls/pollstest"
@@ -37,7 +37,7 @@ func nameClerks(w *pollstest.Voting, users ...string) {
 }
 
 func dutyTitlesOf(w *pollstest.Voting, login string) []string {
-	return slicex.Map(w.DutiesOf(login), func(d cases.DutyView) string { return d.Title })
+	return slicex.Map(w.DutiesOf(login), func(d awaited.DutyView) string { return d.Title })
 }
 
 func TestAClerkPreparesAVoteInHerOwnName(t *testing.T) {

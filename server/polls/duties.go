@@ -208,7 +208,7 @@ func (h *Handlers) listResumptionDuties(ctx context.Context, kase record.Case, p
 	if err != nil || len(gaps) == 0 {
 		return nil, err
 	}
-	admins, err := h.Cases.FindOfficers(ctx, p.Unit, []procedure.Role{procedure.Admin})
+	admins, err := h.Cases.Duties().FindOfficers(ctx, p.Unit, []procedure.Role{procedure.Admin})
 	if err != nil {
 		return nil, err
 	}

@@ -30,7 +30,7 @@ func TestAnUnreadableDutyHidesNoOther(t *testing.T) {
 	enterPaper(w, "director", "0001")
 	w.API.Store = storeWithoutLetters{w.API.Store}
 	require.Len(t, w.DutiesOf("witness"), 1)
-	_, err := w.App.Cases.AllDuties(t.Context())
+	_, err := w.App.Cases.Duties().All(t.Context())
 	require.ErrorIs(t, err, errLetters)
 }
 

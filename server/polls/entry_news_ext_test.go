@@ -96,7 +96,7 @@ func TestThoseWhoCanEnterHaveItOnTheirDesks(t *testing.T) {
 	witness := procedure.Holder{Unit: "0101", Role: procedure.Witness}
 	w.OpenTask(servertest.PollNumber, procedure.Opened{Stage: consent.SecondEntry.Name, Round: 1, Holder: witness})
 	require.NotEmpty(t, w.DutiesOf("witness")[0].Task, "it takes the place of his task")
-	all, err := w.App.Cases.AllDuties(t.Context())
+	all, err := w.App.Cases.Duties().All(t.Context())
 	require.NoError(t, err)
 	require.Equal(t, 1, slicex.Count(all, func(d awaited.Duty) bool { return !d.Unreported }), "one delay is reported")
 }

@@ -120,7 +120,7 @@ func TestNamedEntererGetsMessagesAndNoSightOfTheVote(t *testing.T) {
 	require.Len(t, told.list, 1, "he is told that he was named")
 
 	remind := func() []notify.Message {
-		duties, err := w.App.Cases.AllDuties(t.Context())
+		duties, err := w.App.Cases.Duties().All(t.Context())
 		require.NoError(t, err)
 		for _, d := range duties {
 			require.NoError(t, told.QueueMessages(t.Context(), notify.DutyMessages(d, calendar.Official(), w.Now)))

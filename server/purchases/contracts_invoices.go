@@ -3,7 +3,7 @@ package purchases
 import (
 	"context"
 
-	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/invoices"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/purchases/contracts"
 	"gongzhi/server/rest"
@@ -13,7 +13,7 @@ import (
 // checks a payment's invoice and payee before it is made.
 
 // listPaidInvoices returns the invoices of all contracts, without those whose terms were altered in the database.
-func (s *Service) listPaidInvoices(ctx context.Context) (uses []cases.InvoiceUse, _ error) {
+func (s *Service) listPaidInvoices(ctx context.Context) (uses []invoices.Use, _ error) {
 	all, err := s.Contracts.Contracts(ctx)
 	if err != nil {
 		return nil, err
@@ -28,7 +28,7 @@ func (s *Service) listPaidInvoices(ctx context.Context) (uses []cases.InvoiceUse
 			return nil, err
 		}
 
-		use := cases.InvoiceUse{Unit: c.Unit, Case: c.Case, Contract: c.Number, Invoices: book.PaidInvoices()}
+		use := invoices.Use{Unit: c.Unit, Case: c.Case, Contract: c.Number, Invoices: book.PaidInvoices()}
 		uses = append(uses, use)
 	}
 	return uses, nil
@@ -36,8 +36,8 @@ func (s *Service) listPaidInvoices(ctx context.Context) (uses []cases.InvoiceUse
 
 // doubtInvoice adds a warning to e if it pays an invoice that is claimed or paid outside its contract.
 func (s *Service) doubtInvoice(ctx context.Context, b *contracts.Book, e *contracts.Entry) error {
-	own := cases.InvoiceUse{Unit: b.Unit, Contract: b.Number, Invoices: e.Payment.Invoices()}
-	doubts, err := s.Cases.DoubtPaidInvoice(ctx, own)
+	own := invoices.Use{Unit: b.Unit, Contract: b.Number, Invoices: e.Payment.Invoices()}
+	doubts, err := s.Cases.Invoices().DoubtPaid(ctx, own)
 	e.Warnings = append(e.Warnings, doubts...)
 	return err
 }

@@ -11,6 +11,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/casecache"
 	"gongzhi/internal/clock"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/payments"
@@ -56,16 +57,16 @@ type Deps struct {
 // Service holds the handlers.
 type Service struct {
 	Deps
-	listings        cases.Cache[[]listedNotice]            // keyed by case number, until the case's next event
-	tenders         cases.Cache[purchases.Tender]          // keyed by case number, until the case's next event
-	requiredNotices cases.Cache[[]record.Notice]           // likewise
-	signedContracts cases.Cache[*purchases.SignedContract] // likewise
-	examinedHolds   cases.Cache[bool]                      // likewise
-	books           cases.Cache[*contracts.Book]           // keyed by contract; a book has its own version in Head
-	notified        atomic.Pointer[notifyProgress]         // the progress after the last run of NotifySuppliers
+	listings        casecache.Cache[[]listedNotice]            // keyed by case number, until the case's next event
+	tenders         casecache.Cache[purchases.Tender]          // keyed by case number, until the case's next event
+	requiredNotices casecache.Cache[[]record.Notice]           // likewise
+	signedContracts casecache.Cache[*purchases.SignedContract] // likewise
+	examinedHolds   casecache.Cache[bool]                      // likewise
+	books           casecache.Cache[*contracts.Book]           // keyed by contract; a book has its own version in Head
+	notified        atomic.Pointer[notifyProgress]             // the progress after the last run of NotifySuppliers
 	uploads         uploads
-	examined        cases.Cache[committee.File] // keyed by blob key, because a report is checked whenever typing pauses
-	runInBackground func(func())                // runs a function without delaying the response
+	examined        casecache.Cache[committee.File] // by blob key, since a report is checked whenever typing pauses
+	runInBackground func(func())                    // runs a function without delaying the response
 }
 
 // New returns the service.

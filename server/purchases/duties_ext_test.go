@@ -19,7 +19,7 @@ import (
 
 func listDutiesUnder(w *servertest.World, contract string) []awaited.Duty {
 	w.T.Helper()
-	duties, err := w.App.Cases.AllDuties(w.T.Context())
+	duties, err := w.App.Cases.Duties().All(w.T.Context())
 	require.NoError(w.T, err)
 	return slicex.Filter(duties, func(d awaited.Duty) bool { return d.Contract == contract })
 }
@@ -76,7 +76,7 @@ func TestAnUnreadableContractIsNamedAndHidesNoOther(t *testing.T) {
 	service := servertest.FeatureOf[*purchases.Service](w)
 	service.Contracts = withAlteredContract{service.Contracts}
 
-	duties, err := w.App.Cases.AllDuties(t.Context())
+	duties, err := w.App.Cases.Duties().All(t.Context())
 
 	require.ErrorContains(t, err, "合同 altered")
 	require.Len(t, slicex.Filter(duties, func(d awaited.Duty) bool { return d.Contract == id }), 1)

@@ -113,7 +113,7 @@ func (s *Service) buyersTemplate(ctx context.Context, m meeting) (committee.Temp
 			m.Case+"/"+d.Kind.Key+"/"+d.ID,
 			committee.File{Name: d.Title},
 			func() ([]byte, error) {
-				file, err := s.Cases.FillIssued(ctx, d.Kind, m.kase, d.Document)
+				file, err := s.Cases.Printing().FillIssued(ctx, d.Kind, m.kase, d.Document)
 				if err != nil {
 					return nil, err
 				}

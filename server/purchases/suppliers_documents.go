@@ -159,7 +159,7 @@ func (s *Service) sendSupplierDocument(ctx context.Context, g *gin.Context) erro
 			"未找到该文书，或您不是其收件方。请登录后在采购页面下载发送给您的文书。")
 	}
 
-	file, err := s.Cases.FillIssued(ctx, issued[at].Kind, c, issued[at].Document)
+	file, err := s.Cases.Printing().FillIssued(ctx, issued[at].Kind, c, issued[at].Document)
 	if err != nil {
 		return err
 	}

@@ -142,7 +142,7 @@ func (s *Service) getResidentLetter(
 	}
 
 	text := d.text
-	file, err := s.Cases.FillIssued(ctx, caseforms.Letters(nil), d.of, document.Document[any]{
+	file, err := s.Cases.Printing().FillIssued(ctx, caseforms.Letters(nil), d.of, document.Document[any]{
 		ID:    d.ID,
 		Title: d.Title,
 		At:    d.At,

@@ -15,6 +15,7 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/printing"
 	"gongzhi/internal/clock"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
@@ -47,7 +48,7 @@ type Reader interface {
 	cases.Lists
 	cases.People
 	cases.Reader
-	cases.Templates
+	printing.Templates
 	opsapi.Reader
 	reporting.Reader
 	server.Reader

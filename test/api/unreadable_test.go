@@ -110,7 +110,7 @@ func sweepStore(t *testing.T, w *servertest.World) (failures []ops.Incident) {
 		Now:     func(context.Context) (time.Time, error) { return now, nil },
 		Watch:   time.Now,
 		Logger:  w.App.Server.Logger,
-		Duties:  w.App.Cases.NextDuties,
+		Duties:  w.App.Cases.Duties().NextBatch,
 		Suspect: w.Store.Suspect,
 	}
 	require.NoError(t, sweep.Run(t.Context()))

@@ -1,13 +1,13 @@
 package sim
 
 import (
-	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/awaited"
 	"gongzhi/internal/slicex"
 )
 
 // DebtsOf returns the duties on a person's desk that withdrawn and terminated cases have left.
-func DebtsOf(a *Actor) []cases.DutyView {
-	return slicex.Filter(DutiesOf(a), func(d cases.DutyView) bool { return d.Debt })
+func DebtsOf(a *Actor) []awaited.DutyView {
+	return slicex.Filter(DutiesOf(a), func(d awaited.DutyView) bool { return d.Debt })
 }
 
 // SettleDebt records that what a case owed at its end is paid.

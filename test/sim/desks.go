@@ -18,7 +18,7 @@ import (
 const stepsBetweenDesks = 12
 
 // DutiesOf returns the duties on a person's desk.
-func DutiesOf(a *Actor) (duties []cases.DutyView) {
+func DutiesOf(a *Actor) (duties []awaited.DutyView) {
 	a.Get("/duties").Must().Into(&duties)
 	return duties
 }
@@ -33,7 +33,7 @@ func DeskTasksOf(a *Actor, number string) []cases.TaskRow {
 // CheckDutyShown checks that the desk of each of some people leads to a page.
 func (w *World) CheckDutyShown(page string, people ...*Actor) {
 	for _, a := range people {
-		if !slices.ContainsFunc(DutiesOf(a), func(d cases.DutyView) bool { return d.Page == page }) {
+		if !slices.ContainsFunc(DutiesOf(a), func(d awaited.DutyView) bool { return d.Page == page }) {
 			w.Failf("desk.duty", "", "%s waits for %s, whose desk does not show it", page, a.name)
 		}
 	}

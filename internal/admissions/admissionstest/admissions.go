@@ -12,7 +12,7 @@ func With(c *servertest.Config) {
 	c.Features = append(c.Features, func(w *servertest.World) servertest.Feature {
 		return admissions.New(admissions.Deps{
 			Reader:  w.Store.Reader(),
-			Debts:   w.App.Cases,
+			Debts:   w.App.Cases.Debts(),
 			Cases:   w.App.Cases,
 			Hooks:   admission.Hooks(),
 			Proxies: w.App.Auth.Proxies,

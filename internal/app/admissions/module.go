@@ -33,7 +33,7 @@ type Deps struct {
 func New(d Deps) module.Module {
 	m := admissionapi.New(admissionapi.Deps{
 		Reader:  d.Reader,
-		Debts:   d.Cases,
+		Debts:   d.Cases.Debts(),
 		Cases:   d.Cases,
 		Hooks:   d.Hooks,
 		Proxies: d.Proxies,

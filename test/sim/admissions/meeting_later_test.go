@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/awaited"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/procedure"
 	"gongzhi/test/sim"
@@ -33,7 +34,7 @@ func (m meeting) fileEmergency(department string) *sim.Case {
 }
 
 func hasLapseDuty(a *sim.Actor) bool {
-	return slices.ContainsFunc(dutiesOf(a), func(d cases.DutyView) bool { return d.Title == "审定公布或延长补办时限" })
+	return slices.ContainsFunc(dutiesOf(a), func(d awaited.DutyView) bool { return d.Title == "审定公布或延长补办时限" })
 }
 
 func TestMeeting_PutsACaseOffUntilALaterOne(t *testing.T) {

@@ -13,6 +13,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/awaited"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
@@ -127,7 +128,7 @@ func (m meeting) archivedFiles(by *sim.Actor, c *sim.Case) (contents []string) {
 	return contents
 }
 
-func dutiesOf(a *sim.Actor) (duties []cases.DutyView) {
+func dutiesOf(a *sim.Actor) (duties []awaited.DutyView) {
 	a.Get("/duties?box=todo").Must().Into(&duties)
 	return duties
 }

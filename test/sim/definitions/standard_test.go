@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/awaited"
 	"gongzhi/internal/payments"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
@@ -84,7 +85,7 @@ func (a allowances) arrears() []int64 {
 }
 
 func hasDuty(a *sim.Actor, title string) bool {
-	return slices.ContainsFunc(sim.DutiesOf(a), func(d cases.DutyView) bool { return d.Title == title })
+	return slices.ContainsFunc(sim.DutiesOf(a), func(d awaited.DutyView) bool { return d.Title == title })
 }
 
 func TestStandard_ReachesFiftyCasesAtAnyStage(t *testing.T) {

@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/awaited"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/slicex"
@@ -82,9 +82,9 @@ func TestAClerkAnswersTheClericalTasksInHerOwnName(t *testing.T) {
 			w.LoseEngine()
 		}
 
-		var duties []cases.DutyView
+		var duties []awaited.DutyView
 		clerk.Get("/duties").Must().Into(&duties)
-		letters := slicex.First(duties, func(d cases.DutyView) bool { return d.Title == "打印表决通知信" })
+		letters := slicex.First(duties, func(d awaited.DutyView) bool { return d.Title == "打印表决通知信" })
 		require.NotEmpty(t, letters.Day)
 		require.Empty(t, letters.Card, "the letters have only just become printable")
 		require.Contains(t, requests(), letters.Title)

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/awaited"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/platform/urlpath"
 	"gongzhi/internal/polls/consent"
@@ -64,7 +65,7 @@ func TestAPlanIsWithdrawnAtOnceAndItsReplacementIsOwed(t *testing.T) {
 			return by.Post(path+"replacement", sim.Object{"file": wrong, "files": append([]string{}, files...)})
 		}
 		isOwed := func() bool {
-			return slices.ContainsFunc(sim.DutiesOf(organiser), func(d cases.DutyView) bool {
+			return slices.ContainsFunc(sim.DutiesOf(organiser), func(d awaited.DutyView) bool {
 				return d.ID == "file/"+wrong
 			})
 		}
@@ -116,7 +117,7 @@ func TestAPlanIsWithdrawnAndReplacedAfterTheResult(t *testing.T) {
 		download := func(file string) int {
 			return w.Stranger("neighbour").Get("/public/polls/" + p.Number + "/files/" + file).Status
 		}
-		isOwed := func(d cases.DutyView) bool { return d.ID == "file/"+wrong }
+		isOwed := func(d awaited.DutyView) bool { return d.ID == "file/"+wrong }
 		require.Equal(t, http.StatusOK, download(wrong))
 
 		organiser.Post(path+"withdrawal", sim.Object{"file": wrong, "reason": "含有住户电话"}).Must()

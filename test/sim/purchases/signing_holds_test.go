@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/awaited"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/purchases"
@@ -30,12 +30,12 @@ func (s *ScriptedTender) signWithAdvance(c *sim.Case, signed, from, until calend
 }
 
 // findAdvanceDuty returns the duty to pay the advance of a case, or nil if nobody is asked for it.
-func (s *ScriptedTender) findAdvanceDuty(c *sim.Case) *cases.DutyView {
+func (s *ScriptedTender) findAdvanceDuty(c *sim.Case) *awaited.DutyView {
 	duties := sim.DutiesOf(s.Clerk())
 	for _, cashier := range s.W.Holders(s.Street, procedure.StreetCashier) {
 		duties = append(duties, sim.DutiesOf(cashier)...)
 	}
-	at := slices.IndexFunc(duties, func(d cases.DutyView) bool { return d.Case == c.Number && d.Payment != nil })
+	at := slices.IndexFunc(duties, func(d awaited.DutyView) bool { return d.Case == c.Number && d.Payment != nil })
 	if at < 0 {
 		return nil
 	}

@@ -22,7 +22,7 @@ func countsOf(a *sim.Actor) (counts record.Counts) {
 }
 
 func dutyTitles(a *sim.Actor) []string {
-	return slicex.Map(sim.DutiesOf(a), func(d cases.DutyView) string { return d.Title })
+	return slicex.Map(sim.DutiesOf(a), func(d awaited.DutyView) string { return d.Title })
 }
 
 func TestDuties_AnAdvanceIsListedRemindedAndEscalatedUntilItIsPaid(t *testing.T) {
@@ -69,7 +69,7 @@ func TestDuties_AnAdvanceIsListedRemindedAndEscalatedUntilItIsPaid(t *testing.T)
 		require.True(t, head.Get("/duties?box=overdue").Mentions(advance.Title))
 		require.False(t, world.Auditor.Get("/duties?box=overdue").Mentions(advance.Title))
 		require.True(t, world.Operator.Get("/incidents?kind=overdue").Mentions(advance.Title))
-		onPage := slicex.First(world.ReadPage(script.C.Number).Duties, func(d cases.DutyView) bool {
+		onPage := slicex.First(world.ReadPage(script.C.Number).Duties, func(d awaited.DutyView) bool {
 			return d.Title == advance.Title
 		})
 		require.Equal(t, []string{advance.ID, procedure.CardRed}, []string{onPage.ID, onPage.Card})
@@ -155,7 +155,7 @@ func TestDuties_AFinalAccountHidesNoEarlierPayment(t *testing.T) {
 		s.Answer(s.C, "termination", "publish", sim.Object{}).Must()
 		require.Greater(t, s.Task(s.C, "final_account").Day, due.String())
 		require.Equal(t, []string{due.String()},
-			slicex.Map(sim.DutiesOf(cashier), func(d cases.DutyView) string { return d.Day }))
+			slicex.Map(sim.DutiesOf(cashier), func(d awaited.DutyView) string { return d.Day }))
 	})
 }
 

@@ -1,4 +1,9 @@
-package cases
+// Package debts follows the money that a withdrawn or terminated case still owes, although it has no tasks any more.
+// Such a debt is a duty (a to-do item that no workflow has created) until its settlement is recorded. A unit that is
+// owed the money hears of that, and can dispute it, after which the debt is open again.
+//
+// Begin with [Service.Source] and [Service.Settle].
+package debts
 
 import (
 	"context"
@@ -11,24 +16,60 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases/awaited"
+	"gongzhi/internal/cases/casecache"
+	"gongzhi/internal/clock"
 	"gongzhi/internal/platform/each"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 )
 
-// A case that is withdrawn or terminated has no tasks any more, but may still owe money. This file shows such a debt
-// as a duty (a to-do item that no workflow has created) until its settlement is recorded. A unit that is owed the money
-// hears of that, and can dispute it, after which the debt is open again.
+// Service derives and settles debts.
+type Service struct {
+	Access  *access.Directory
+	Reader  Reader
+	Lists   Lists
+	Writer  Writer
+	Intakes map[procedure.Kind]procedure.Intake
+	Clock   clock.Clock
+	// HasDebt holds whether the end of a case has left a debt.
+	HasDebt *casecache.Cache[bool]
+}
 
-// DebtSource derives the debts of all procedures.
-func (s *Service) DebtSource() awaited.DutySource {
+// Reader reads single cases.
+type Reader interface {
+	Calendar(ctx context.Context, version string) (*calendar.Calendar, error)
+	CaseDesk(ctx context.Context, scope record.Scope, number string) (record.Desk, error)
+	// CaseSettlement returns the settlement of a case's debt, or nil.
+	CaseSettlement(ctx context.Context, number string) (*record.Settlement, error)
+}
+
+// Lists finds the cases that may owe money.
+type Lists interface {
+	// UnsettledCases returns the withdrawn and terminated cases of some kinds and units (nil: all) that have no
+	// settlement and are not marked as debtless.
+	UnsettledCases(ctx context.Context, kinds []procedure.Kind, units []string) ([]record.Case, error)
+}
+
+// Writer stores settlements.
+type Writer interface {
+	// AddSettlement stores and audits the settlement of a closed case's debt, and tells the creditors. It replaces only
+	// one that has been disputed.
+	AddSettlement(ctx context.Context, c record.Case, settled record.Settlement, creditors []procedure.Holder) error
+	// DisputeSettlement stores and audits settled.Dispute. It refuses a second one.
+	DisputeSettlement(ctx context.Context, number string, settled record.Settlement) error
+	// MarkDebtless records that some cases owe nothing. The mark of each holds until its next event.
+	MarkDebtless(ctx context.Context, cases []record.Case) error
+}
+
+// Source derives the debts of all procedures.
+func (s Service) Source() awaited.DutySource {
 	return awaited.DutySource{List: s.listDebts, OfCase: s.listUnsettledDebt}
 }
 
 // listDebts returns the unsettled debts of any age. Unless it reads for a user's desk, it marks the cases that owe
 // nothing, so that they are not read again.
-func (s *Service) listDebts(ctx context.Context, f awaited.DutyFilter) ([]awaited.Duty, error) {
+func (s Service) listDebts(ctx context.Context, f awaited.DutyFilter) ([]awaited.Duty, error) {
 	var kinds []procedure.Kind
 	for kind, intake := range s.Intakes {
 		if intake.FindDebt != nil {
@@ -58,34 +99,32 @@ func (s *Service) listDebts(ctx context.Context, f awaited.DutyFilter) ([]awaite
 	if f.User != "" || len(debtless) == 0 {
 		return debts, failure
 	}
-	return debts, errors.Join(failure, s.Commands.MarkDebtless(ctx, debtless))
+	return debts, errors.Join(failure, s.Writer.MarkDebtless(ctx, debtless))
 }
 
 // HasLeftDebt reports whether the end of a case has left a debt, whether or not it has been settled since.
-func (s *Service) HasLeftDebt(ctx context.Context, c record.Case) (bool, error) {
-	return s.hasDebt.LoadCase(ctx, s.Clock.Now(), c, func() (bool, error) {
+func (s Service) HasLeftDebt(ctx context.Context, c record.Case) (bool, error) {
+	return s.HasDebt.LoadCase(ctx, s.Clock.Now(), c, func() (bool, error) {
 		debt, _, err := s.findDebt(ctx, c)
 		return debt != nil, err
 	})
 }
 
-func (s *Service) canLeaveDebt(c record.Case) bool {
+func (s Service) canLeaveDebt(c record.Case) bool {
 	return c.WasInterrupted() && s.Intakes[c.Kind].FindDebt != nil
 }
 
-func (s *Service) loadSettlement(ctx context.Context, c record.Case) (*record.Settlement, error) {
+// Settlement returns the settlement of a case's debt, or nil.
+func (s Service) Settlement(ctx context.Context, c record.Case) (*record.Settlement, error) {
 	if !s.canLeaveDebt(c) {
 		return nil, nil
 	}
 	return s.Reader.CaseSettlement(ctx, c.Number)
 }
 
-// debtKeyPrefix begins the key of a debt's duty.
-const debtKeyPrefix = "debt/"
-
 // findDebt returns the debt that the end of a case has left, or nil, whether or not it has been settled since. It also
 // returns the tasks that the end has closed.
-func (s *Service) findDebt(ctx context.Context, c record.Case) (_ *procedure.Debt, dropped []record.Task, _ error) {
+func (s Service) findDebt(ctx context.Context, c record.Case) (_ *procedure.Debt, dropped []record.Task, _ error) {
 	if !s.canLeaveDebt(c) {
 		return nil, nil, nil
 	}
@@ -108,8 +147,8 @@ func (s *Service) findDebt(ctx context.Context, c record.Case) (_ *procedure.Deb
 }
 
 // listUnsettledDebt returns the duty that the end of a case has left, unless it is settled.
-func (s *Service) listUnsettledDebt(ctx context.Context, c record.Case) ([]awaited.Duty, error) {
-	settled, err := s.loadSettlement(ctx, c)
+func (s Service) listUnsettledDebt(ctx context.Context, c record.Case) ([]awaited.Duty, error) {
+	settled, err := s.Settlement(ctx, c)
 	if err != nil || settled.Stands() {
 		return nil, err
 	}
@@ -134,7 +173,7 @@ func (s *Service) listUnsettledDebt(ctx context.Context, c record.Case) ([]await
 	}
 
 	duty := awaited.Duty{
-		Key:         debtKeyPrefix + c.Number,
+		Key:         awaited.DebtKeyPrefix + c.Number,
 		Title:       debt.Title,
 		Note:        debt.Note,
 		Case:        c,
@@ -154,8 +193,8 @@ func (s *Service) listUnsettledDebt(ctx context.Context, c record.Case) ([]await
 	return []awaited.Duty{duty}, nil
 }
 
-// SettleDebt records that what a case owed at its end is settled. Only the holder of that duty may, or his deputy.
-func (s *Service) SettleDebt(ctx context.Context, number, note string) (settled record.Settlement, _ error) {
+// Settle records that what a case owed at its end is settled. Only the holder of that duty may, or his deputy.
+func (s Service) Settle(ctx context.Context, number, note string) (settled record.Settlement, _ error) {
 	c, err := s.Access.VisibleCase(ctx, number)
 	if err != nil {
 		return settled, err
@@ -182,7 +221,7 @@ func (s *Service) SettleDebt(ctx context.Context, number, note string) (settled 
 		return settled, procedure.Invalidf("settlement.note", "请写明付款的日期和凭证号；无需付款的，写明原因。")
 	}
 	settled = record.Settlement{Title: debt.Title, Note: note, By: by, At: s.Clock.Now()}
-	return settled, s.Commands.AddSettlement(record.ActingAs(ctx, by), c, settled, listCreditors(who, debt))
+	return settled, s.Writer.AddSettlement(record.ActingAs(ctx, by), c, settled, listCreditors(who, debt))
 }
 
 // listCreditors returns the posts to which a debt is owed. A merged unit's claim has passed to its successor.
@@ -193,8 +232,8 @@ func listCreditors(who *access.Principal, debt *procedure.Debt) []procedure.Hold
 	})
 }
 
-// findCreditor returns the actor as which the user may dispute the settlement of a case, and whether he may.
-func (s *Service) findCreditor(ctx context.Context, c record.Case) (procedure.Actor, bool, error) {
+// FindCreditor returns the actor as which the user may dispute the settlement of a case, and whether he may.
+func (s Service) FindCreditor(ctx context.Context, c record.Case) (procedure.Actor, bool, error) {
 	debt, _, err := s.findDebt(ctx, c)
 	if err != nil || debt == nil {
 		return procedure.Actor{}, false, err
@@ -209,17 +248,17 @@ func (s *Service) findCreditor(ctx context.Context, c record.Case) (procedure.Ac
 	return procedure.Actor{}, false, nil
 }
 
-// DisputeSettlement records that a unit has not got what a case's settlement says. The debt is then open again.
-func (s *Service) DisputeSettlement(ctx context.Context, number, note string) (record.Settlement, error) {
+// Dispute records that a unit has not got what a case's settlement says. The debt is then open again.
+func (s Service) Dispute(ctx context.Context, number, note string) (record.Settlement, error) {
 	c, err := s.Access.VisibleCase(ctx, number)
 	if err != nil {
 		return record.Settlement{}, err
 	}
-	by, may, err := s.findCreditor(ctx, c)
+	by, may, err := s.FindCreditor(ctx, c)
 	if err != nil {
 		return record.Settlement{}, err
 	}
-	settled, err := s.loadSettlement(ctx, c)
+	settled, err := s.Settlement(ctx, c)
 	if err != nil {
 		return record.Settlement{}, err
 	}
@@ -235,5 +274,5 @@ func (s *Service) DisputeSettlement(ctx context.Context, number, note string) (r
 	}
 
 	settled.Dispute = &record.SettlementDispute{Note: note, By: by, At: s.Clock.Now()}
-	return *settled, s.Commands.DisputeSettlement(record.ActingAs(ctx, by), number, *settled)
+	return *settled, s.Writer.DisputeSettlement(record.ActingAs(ctx, by), number, *settled)
 }

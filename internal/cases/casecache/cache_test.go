@@ -1,4 +1,4 @@
-package cases
+package casecache
 
 import (
 	"context"
@@ -36,8 +36,8 @@ func TestCacheRepeatsAFailureForAMinute(t *testing.T) {
 func TestCachePostponesOnlyNewValuesWhenItsBudgetIsSpent(t *testing.T) {
 	t.Parallel()
 	var cache Cache[int]
-	budget := &derivingBudget{left: time.Hour}
-	ctx := context.WithValue(t.Context(), derivingBudgetKey{}, budget)
+	budget := &Budget{left: time.Hour}
+	ctx := context.WithValue(t.Context(), budgetKey{}, budget)
 
 	load := func(key string) error {
 		_, err := cache.Load(ctx, time.Time{}, key, 1, func() (int, error) { return 1, nil })

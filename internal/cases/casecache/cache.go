@@ -1,4 +1,5 @@
-package cases
+// Package casecache keeps what is costly to read or to derive from the log of a case. Begin with [Cache].
+package casecache
 
 import (
 	"context"
@@ -59,7 +60,7 @@ func (c *Cache[V]) Load(
 		return known.value, known.failure
 	}
 
-	if budget, isLimited := ctx.Value(derivingBudgetKey{}).(*derivingBudget); isLimited {
+	if budget, isLimited := ctx.Value(budgetKey{}).(*Budget); isLimited {
 		if budget.left <= 0 && isKnown {
 			return known.value, known.failure
 		}
@@ -78,14 +79,23 @@ func (c *Cache[V]) Load(
 	return value, err
 }
 
-// derivingBudget limits the time that one goroutine may spend on filling caches. The caches are empty when the server
+// Budget limits the time that one goroutine may spend on filling caches. The caches are empty when the server
 // starts, and are filled over several sweeps.
-type derivingBudget struct {
+type Budget struct {
 	left         time.Duration
 	hasPostponed bool
 }
 
-type derivingBudgetKey struct{}
+// WithBudget returns a context in which [Cache.Load] derives values for at most some time.
+func WithBudget(ctx context.Context, limit time.Duration) (context.Context, *Budget) {
+	budget := &Budget{left: limit}
+	return context.WithValue(ctx, budgetKey{}, budget), budget
+}
+
+// HasPostponed reports whether a value was not derived because the time was used up.
+func (b *Budget) HasPostponed() bool { return b.hasPostponed }
+
+type budgetKey struct{}
 
 var errPostponed = errors.New("left to the next sweep")
 

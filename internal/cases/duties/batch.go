@@ -1,4 +1,4 @@
-package cases
+package duties
 
 import (
 	"cmp"
@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"gongzhi/internal/cases/awaited"
+	"gongzhi/internal/cases/casecache"
+	"gongzhi/internal/cases/sweep"
 	"gongzhi/internal/record"
 )
 
@@ -21,9 +23,9 @@ const dutiesShare = 5 * time.Second
 // derivingShare is how long a sweep reads the logs of one district's cases that are not cached.
 const derivingShare = 3 * time.Second
 
-// NextDuties is AllDuties for a sweep. It reads one district after another, and begins with the first that the last
+// NextBatch is All for a sweep. It reads one district after another, and begins with the first that the last
 // call has skipped.
-func (s *Service) NextDuties(ctx context.Context) (batch awaited.DutyBatch, _ error) {
+func (s Service) NextBatch(ctx context.Context) (batch awaited.DutyBatch, _ error) {
 	units, err := s.Access.Units(ctx)
 	if err != nil {
 		return batch, err
@@ -33,7 +35,7 @@ func (s *Service) NextDuties(ctx context.Context) (batch awaited.DutyBatch, _ er
 	districts := slices.Sorted(maps.Keys(filters))
 	batch.ByDistrict = map[string][]awaited.Duty{}
 
-	err = s.withPosition(ctx, "duties", func(first string) (next string, failure error) {
+	err = sweep.WithPosition(ctx, s.Settings, "duties", func(first string) (next string, failure error) {
 		share, cancel := context.WithTimeout(ctx, dutiesShare)
 		defer cancel()
 		start, _ := slices.BinarySearch(districts, first)
@@ -44,10 +46,10 @@ func (s *Service) NextDuties(ctx context.Context) (batch awaited.DutyBatch, _ er
 				batch.Skipped = append(batch.Skipped, order[i:]...)
 				return district, failure
 			}
-			budget := &derivingBudget{left: derivingShare}
-			duties, err := s.listAwaitedDuties(context.WithValue(ctx, derivingBudgetKey{}, budget), filters[district])
+			limited, budget := casecache.WithBudget(ctx, derivingShare)
+			duties, err := s.listAwaitedDuties(limited, filters[district])
 			batch.ByDistrict[district] = duties
-			if budget.hasPostponed {
+			if budget.HasPostponed() {
 				batch.Skipped = append(batch.Skipped, district)
 				err = ctx.Err() // the sweep that finishes the district reports any other error
 			}

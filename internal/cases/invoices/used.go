@@ -1,4 +1,4 @@
-package cases
+package invoices
 
 import (
 	"context"
@@ -16,8 +16,8 @@ import (
 // in force, so a case that is refused, withdrawn or corrected has nothing to release. A number that is corrected after
 // its payment still raises a doubt.
 
-// InvoiceUse is a case or a contract with the invoices that it claims or has paid.
-type InvoiceUse struct {
+// Use is a case or a contract with the invoices that it claims or has paid.
+type Use struct {
 	Unit     string
 	Case     string // for a contract, its case or ""
 	Contract string // the contract's number
@@ -28,25 +28,25 @@ type InvoiceUse struct {
 
 // claimsInvoices reports whether a case is open or has paid.
 func claimsInvoices(c record.Case, tasks []record.Task) bool {
-	return c.State.Open() || isPaidOut(c, tasks)
+	return c.State.Open() || IsPaidOut(c, tasks)
 }
 
-// isPaidOut reports whether a case has run to its end, or has paid before it.
-func isPaidOut(c record.Case, tasks []record.Task) bool {
+// IsPaidOut reports whether a case has run to its end, or has paid before it.
+func IsPaidOut(c record.Case, tasks []record.Task) bool {
 	return c.State == procedure.Completed || slices.ContainsFunc(tasks, record.Task.Paid)
 }
 
 // listInvoiceFields returns the fields that any version of p declares as invoices. So a declaration also covers the
 // cases that were filed before it.
-func (s *Service) listInvoiceFields(ctx context.Context, p procedure.Procedure) ([]procedure.InvoiceField, error) {
+func (s Checker) listInvoiceFields(ctx context.Context, p procedure.Procedure) ([]procedure.InvoiceField, error) {
 	if p.Definition == "" {
 		return p.Invoices, nil
 	}
 
-	latest, _ := s.Procedure(p.Kind)
+	latest, _ := s.Procedures.Procedure(p.Kind)
 	fields := slices.Clone(latest.Invoices)
 	for version := latest.Version - 1; version > 0; version-- {
-		earlier, err := s.ProcedureOf(ctx, p.Kind, version)
+		earlier, err := s.Procedures.ProcedureOf(ctx, p.Kind, version)
 		if err != nil {
 			return nil, err
 		}
@@ -61,8 +61,8 @@ func (s *Service) listInvoiceFields(ctx context.Context, p procedure.Procedure) 
 }
 
 // lockRepeats is loadRepeats for invoices that are being entered. It takes an optimistic lock on those of the district.
-func (s *Service) lockRepeats(
-	ctx context.Context, district string, invoices []procedure.Invoice, isOwn func(InvoiceUse) bool,
+func (s Checker) lockRepeats(
+	ctx context.Context, district string, invoices []procedure.Invoice, isOwn func(Use) bool,
 ) ([]repeatedInvoice, error) {
 	if len(invoices) == 0 {
 		return nil, nil
@@ -74,14 +74,14 @@ func (s *Service) lockRepeats(
 }
 
 // loadRepeats returns those of some invoices that a district has used outside the uses for which isOwn holds.
-func (s *Service) loadRepeats(
-	ctx context.Context, district string, invoices []procedure.Invoice, isOwn func(InvoiceUse) bool,
+func (s Checker) loadRepeats(
+	ctx context.Context, district string, invoices []procedure.Invoice, isOwn func(Use) bool,
 ) ([]repeatedInvoice, error) {
 	if len(invoices) == 0 {
 		return nil, nil
 	}
 
-	var uses []InvoiceUse
+	var uses []Use
 	for _, p := range s.Catalog() {
 		if p.District != "" && p.District != district {
 			continue
@@ -93,11 +93,8 @@ func (s *Service) loadRepeats(
 		uses = append(uses, ofCases...)
 	}
 
-	for _, e := range s.Extensions {
-		if e.PaidInvoices == nil {
-			continue
-		}
-		paid, err := e.PaidInvoices(ctx)
+	for _, list := range s.Paid {
+		paid, err := list(ctx)
 		if err != nil {
 			return nil, err
 		}
@@ -105,16 +102,16 @@ func (s *Service) loadRepeats(
 	}
 
 	units, err := s.Access.Units(ctx)
-	return findRepeats(invoices, slices.DeleteFunc(uses, func(u InvoiceUse) bool {
+	return findRepeats(invoices, slices.DeleteFunc(uses, func(u Use) bool {
 		return len(u.Invoices)+len(u.sincePayment) == 0 || isOwn(u) || access.DistrictOf(u.Unit, units) != district
 	})), err
 }
 
 // listUsesInCases returns the invoices of the cases of p, also those in forms that no workflow has applied yet. It
 // leaves out the cases that cannot be read, and does not read those for which isOwn holds.
-func (s *Service) listUsesInCases(
-	ctx context.Context, p procedure.Procedure, isOwn func(InvoiceUse) bool,
-) (uses []InvoiceUse, _ error) {
+func (s Checker) listUsesInCases(
+	ctx context.Context, p procedure.Procedure, isOwn func(Use) bool,
+) (uses []Use, _ error) {
 	fields, err := s.listInvoiceFields(ctx, p)
 	if err != nil || len(fields) == 0 {
 		return nil, err
@@ -134,7 +131,7 @@ func (s *Service) listUsesInCases(
 		head       string
 		definition int
 	}
-	keep := func(use InvoiceUse, err error) error {
+	keep := func(use Use, err error) error {
 		if damage.Is(err) || procedure.IsNotFound(err) {
 			return nil
 		}
@@ -143,11 +140,11 @@ func (s *Service) listUsesInCases(
 	}
 
 	for _, head := range heads {
-		if isOwn(InvoiceUse{Case: head.Number}) {
+		if isOwn(Use{Case: head.Number}) {
 			continue
 		}
-		read := func() (InvoiceUse, error) { return s.readUse(ctx, head.Number, fields) }
-		err := keep(s.invoices.Load(ctx, s.Clock.Now(), head.Number, version{head.Hash, p.Version}, read))
+		read := func() (Use, error) { return s.readUse(ctx, head.Number, fields) }
+		err := keep(s.Uses.Load(ctx, s.Clock.Now(), head.Number, version{head.Hash, p.Version}, read))
 		if err != nil {
 			return nil, err
 		}
@@ -162,13 +159,13 @@ func (s *Service) listUsesInCases(
 }
 
 // readUse returns the invoices that a case claims or has paid.
-func (s *Service) readUse(ctx context.Context, number string, fields []procedure.InvoiceField) (InvoiceUse, error) {
+func (s Checker) readUse(ctx context.Context, number string, fields []procedure.InvoiceField) (Use, error) {
 	desk, err := s.Reader.CaseDesk(ctx, access.Everything, number)
 	if err != nil || !claimsInvoices(desk.Case, desk.Tasks) {
-		return InvoiceUse{}, err
+		return Use{}, err
 	}
 	form, err := s.Reader.CaseForm(ctx, number)
-	use := InvoiceUse{Unit: desk.Case.Unit, Case: number, Invoices: procedure.ReadInvoices(form, fields)}
+	use := Use{Unit: desk.Case.Unit, Case: number, Invoices: procedure.ReadInvoices(form, fields)}
 	payment, isPaid := slicex.Find(desk.Tasks, record.Task.RecordsPayment)
 	if err != nil || !isPaid {
 		return use, err
@@ -184,12 +181,12 @@ func (s *Service) readUse(ctx context.Context, number string, fields []procedure
 }
 
 // readPendingUse returns the invoices in the form of a pending filing, answer or correction.
-func (s *Service) readPendingUse(
+func (s Checker) readPendingUse(
 	ctx context.Context, c record.Command, fields []procedure.InvoiceField,
-) (InvoiceUse, error) {
+) (Use, error) {
 	if c.Filing == nil {
 		return s.readUse(procedure.AsOf{Case: c.Case, Command: c.ID}.Context(ctx), c.Case, fields)
 	}
 	form, err := s.Reader.CaseForm(ctx, c.Case)
-	return InvoiceUse{Unit: c.Filing.Initiator.Unit, Case: c.Case, Invoices: procedure.ReadInvoices(form, fields)}, err
+	return Use{Unit: c.Filing.Initiator.Unit, Case: c.Case, Invoices: procedure.ReadInvoices(form, fields)}, err
 }

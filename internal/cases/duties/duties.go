@@ -1,30 +1,59 @@
-package cases
+// Package duties collects the work that somebody owes although no workflow has created a task for it, such as a payment
+// that is due under a contract. Duties are never stored: the features provide sources that derive them.
+//
+// Begin with [Service.All], and with [Service.Own] for a user's desk.
+package duties
 
 import (
 	"cmp"
 	"context"
 	"errors"
+	"log/slog"
 	"slices"
 	"strings"
 
+	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases/awaited"
+	"gongzhi/internal/cases/casecache"
+	"gongzhi/internal/cases/sweep"
+	"gongzhi/internal/clock"
 	"gongzhi/internal/platform/each"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 )
 
-// A duty is work that somebody owes although no workflow has created a task for it, such as a payment that is due
-// under a contract. Duties are never stored. This file collects them from the sources that the features provide.
+// Service collects and plans duties.
+type Service struct {
+	Access    *access.Directory
+	Sources   []awaited.DutySource
+	Planner   Planner
+	Calendars Calendars
+	People    procedure.Staffing
+	Settings  sweep.Settings
+	Clock     clock.Clock
+	Logger    *slog.Logger
+}
 
-// AllDuties returns every duty that somebody waits for, the earliest first. With the error of a source it returns
+// Planner knows the superiors of posts, and the days by which work is expected.
+type Planner interface {
+	// PlanDuties sets the superiors of duties, and the expected day of those that have no day.
+	PlanDuties(ctx context.Context, duties []awaited.Duty, day string) error
+}
+
+// Calendars reads the calendar of working days.
+type Calendars interface {
+	Calendar(ctx context.Context, version string) (*calendar.Calendar, error)
+}
+
+// All returns every duty that somebody waits for, the earliest first. With the error of a source it returns
 // the other duties.
-func (s *Service) AllDuties(ctx context.Context) ([]awaited.Duty, error) {
+func (s Service) All(ctx context.Context) ([]awaited.Duty, error) {
 	return s.listAwaitedDuties(ctx, awaited.DutyFilter{})
 }
 
-func (s *Service) listAwaitedDuties(ctx context.Context, f awaited.DutyFilter) ([]awaited.Duty, error) {
+func (s Service) listAwaitedDuties(ctx context.Context, f awaited.DutyFilter) ([]awaited.Duty, error) {
 	duties, failure := s.collectDuties(ctx, func(source awaited.DutySource) ([]awaited.Duty, error) {
 		return source.List(ctx, f)
 	})
@@ -34,7 +63,7 @@ func (s *Service) listAwaitedDuties(ctx context.Context, f awaited.DutyFilter) (
 }
 
 // collectDuties returns what read finds in all sources, also if some fail. A merged unit's duties go to its successor.
-func (s *Service) collectDuties(
+func (s Service) collectDuties(
 	ctx context.Context, read func(awaited.DutySource) ([]awaited.Duty, error),
 ) (all []awaited.Duty, failure error) {
 	units, err := s.Access.Units(ctx)
@@ -49,7 +78,7 @@ func (s *Service) collectDuties(
 		return h
 	}
 
-	for _, source := range s.DutySources {
+	for _, source := range s.Sources {
 		found, err := read(source)
 		failure = errors.Join(failure, err)
 		for _, d := range found {
@@ -63,7 +92,7 @@ func (s *Service) collectDuties(
 }
 
 // collectReadableDuties only logs a failing source, which must not hide the others from a page. The sweep reports it.
-func (s *Service) collectReadableDuties(
+func (s Service) collectReadableDuties(
 	ctx context.Context, read func(awaited.DutySource) ([]awaited.Duty, error),
 ) []awaited.Duty {
 	duties, err := s.collectDuties(ctx, read)
@@ -75,8 +104,8 @@ func (s *Service) collectReadableDuties(
 
 // planDuties returns the duties with their days, superiors and vacancies, the earliest first. It leaves out those that
 // cannot be planned, and names them in its error.
-func (s *Service) planDuties(ctx context.Context, duties []awaited.Duty) ([]awaited.Duty, error) {
-	undated := s.Lists.PlanDuties(ctx, duties, s.Clock.Today())
+func (s Service) planDuties(ctx context.Context, duties []awaited.Duty) ([]awaited.Duty, error) {
+	undated := s.Planner.PlanDuties(ctx, duties, s.Clock.Today())
 	if err := each.IgnoreBadItems(undated); err != nil {
 		return nil, err
 	}
@@ -84,11 +113,11 @@ func (s *Service) planDuties(ctx context.Context, duties []awaited.Duty) ([]awai
 		duties = slices.DeleteFunc(duties, func(d awaited.Duty) bool { return d.Day.IsZero() && !d.Optional })
 	}
 
-	staffing := &cachedStaffing{Staffing: s.People, people: map[procedure.Holder][]procedure.Person{}}
+	staffing := casecache.Staffing(s.People)
 	planned := make([]awaited.Duty, 0, len(duties))
 	name := func(d awaited.Duty) string { return "「" + d.Matter + "」的「" + d.Title + "」" }
 	unstaffed := each.Do(ctx, duties, name, func(d awaited.Duty) error {
-		held, err := s.listHeldPosts(ctx, d, staffing)
+		held, err := s.ListHeldPosts(ctx, d, staffing)
 		if err != nil {
 			return err
 		}
@@ -106,13 +135,13 @@ func (s *Service) planDuties(ctx context.Context, duties []awaited.Duty) ([]awai
 }
 
 // planDutiesForPage is planDuties without the error of single duties, which the sweep reports.
-func (s *Service) planDutiesForPage(ctx context.Context, duties []awaited.Duty) ([]awaited.Duty, error) {
+func (s Service) planDutiesForPage(ctx context.Context, duties []awaited.Duty) ([]awaited.Duty, error) {
 	planned, err := s.planDuties(ctx, duties)
 	return planned, each.IgnoreBadItems(err)
 }
 
-// listHeldPosts returns the holders of a duty as which somebody may act today.
-func (s *Service) listHeldPosts(
+// ListHeldPosts returns the holders of a duty as which somebody may act today.
+func (s Service) ListHeldPosts(
 	ctx context.Context, d awaited.Duty, staffing procedure.Staffing,
 ) (held []procedure.Holder, _ error) {
 	mayAct := func(p procedure.Person) bool { return !slices.Contains(d.Except, p.User) }
@@ -128,8 +157,8 @@ func (s *Service) listHeldPosts(
 	return held, nil
 }
 
-// DelegatedDuties returns, by delegator, the numbers of the cases in which a deputy may do a duty.
-func (s *Service) DelegatedDuties(ctx context.Context, deputy *access.Principal) map[string][]string {
+// Delegated returns, by delegator, the numbers of the cases in which a deputy may do a duty.
+func (s Service) Delegated(ctx context.Context, deputy *access.Principal) map[string][]string {
 	numbers := map[string][]string{}
 	for _, d := range s.listOwnDuties(ctx, deputy) {
 		actor, _ := deputy.ActorFor(d.Holders[findOwnHolder(deputy, d)], d.Case.Kind)
@@ -141,7 +170,7 @@ func (s *Service) DelegatedDuties(ctx context.Context, deputy *access.Principal)
 }
 
 // listOwnDuties returns the duties that a user may do, without planning them.
-func (s *Service) listOwnDuties(ctx context.Context, who *access.Principal) []awaited.Duty {
+func (s Service) listOwnDuties(ctx context.Context, who *access.Principal) []awaited.Duty {
 	posts := who.AllPosts()
 	duties := s.collectReadableDuties(ctx, func(source awaited.DutySource) ([]awaited.Duty, error) {
 		concerned := slicex.Filter(posts, func(p record.Post) bool {
@@ -196,7 +225,7 @@ func findOwnHolder(who *access.Principal, d awaited.Duty) int {
 // FindOfficers returns, as named holders, the people who have one of the roles in an area that includes the unit,
 // except the users in except. District officers come before those of the city. If there is nobody, it returns the
 // vacant post of the first role.
-func (s *Service) FindOfficers(
+func (s Service) FindOfficers(
 	ctx context.Context, unit string, roles []procedure.Role, except ...string,
 ) ([]procedure.Holder, error) {
 	units, err := s.Access.Units(ctx)
@@ -219,7 +248,7 @@ func (s *Service) FindOfficers(
 		if slices.ContainsFunc(holders, func(h procedure.Holder) bool { return h.User == p.User }) {
 			continue
 		}
-		named, err := s.nameIncumbents(ctx, procedure.Holder{Unit: p.Unit, Role: p.Role, User: p.User})
+		named, err := s.NameIncumbents(ctx, procedure.Holder{Unit: p.Unit, Role: p.Role, User: p.User})
 		if err != nil {
 			return nil, err
 		}
@@ -232,9 +261,9 @@ func (s *Service) FindOfficers(
 	return holders, nil
 }
 
-// nameIncumbents returns those who hold a post today, each as a holder by name.
-func (s *Service) nameIncumbents(ctx context.Context, post procedure.Holder) ([]procedure.Holder, error) {
-	people, err := s.Incumbents(ctx, post, s.Clock.Today())
+// NameIncumbents returns those who hold a post today, each as a holder by name.
+func (s Service) NameIncumbents(ctx context.Context, post procedure.Holder) ([]procedure.Holder, error) {
+	people, err := s.People.Incumbents(ctx, post, s.Clock.Today())
 	return slicex.Map(people, func(p procedure.Person) procedure.Holder {
 		return procedure.Holder{Unit: post.Unit, Role: post.Role, User: p.User, UserName: p.Name}
 	}), err

@@ -1,4 +1,9 @@
-package cases
+// Package printing fills templates with data to produce printable documents, and gives them their serial numbers.
+// Districts have their own versions of the templates, so a document normally uses the version that was in force on its
+// date. The package does not decide who may read a document.
+//
+// Begin with [Service.NewPrinter].
+package printing
 
 import (
 	"cmp"
@@ -6,6 +11,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"gongzhi/calendar"
@@ -16,19 +22,45 @@ import (
 	"gongzhi/internal/record"
 )
 
-// This file fills templates with the data of a case to produce its printable documents. Districts have their own
-// versions of the templates, so a document normally uses the version that was in force on its date.
-
-// ScopedContext returns a context whose principal has only the posts that see the case. Routes that name
-// several cases need it.
-func (loaded Loaded) ScopedContext(ctx context.Context) context.Context {
-	return access.NewContext(ctx, loaded.Who)
+// Service opens templates and fills them.
+type Service struct {
+	Access    *access.Directory
+	Reader    Reader
+	Templates Templates
+	Serials   Serials
+	// Training marks the documents of a demonstration or a training district.
+	Training bool
+	// FindKind returns a kind of document by its key, or a refusal.
+	FindKind func(key string) (document.Kind, error)
+	// WordOnly holds the answers of IsWordOnly by document.TemplateVersion, which never changes.
+	WordOnly *sync.Map
 }
 
-// printer fills documents of one kind into a file, and opens each version of a template once.
-type printer struct {
+// Reader reads what the head of a document names.
+type Reader interface {
+	Case(ctx context.Context, scope record.Scope, number string) (record.Case, error)
+	Events(ctx context.Context, number string, afterSeq int64, limit int) ([]procedure.Event, error)
+}
+
+// Templates reads the districts' templates of documents.
+type Templates interface {
+	// DocumentTemplateFile returns the Word file of a version, or nil for the built-in template.
+	DocumentTemplateFile(ctx context.Context, v document.TemplateVersion) ([]byte, error)
+	DocumentTemplates(ctx context.Context, district string) (document.Versions, error)
+}
+
+// Serials numbers documents (发文字号).
+type Serials interface {
+	// NumberDocument returns a document's number. At the first call for it, it takes the next number of the series.
+	NumberDocument(ctx context.Context, id document.Identity, series document.Series) (string, error)
+	// DocumentNumber returns the number that a document has taken, or "".
+	DocumentNumber(ctx context.Context, id document.Identity) (string, error)
+}
+
+// Printer fills documents of one kind into a file, and opens each version of a template once.
+type Printer struct {
 	document.File
-	service *Service
+	service Service
 	kind    document.Kind
 	current bool
 	// delivers means that the documents go to their addressee, so they are numbered whoever the user is.
@@ -44,10 +76,10 @@ type templateKey struct {
 	version document.TemplateVersion
 }
 
-// newPrinter returns a printer for kind k. With current it uses today's template, not the one in force at
+// NewPrinter returns a printer for kind k. With current it uses today's template, not the one in force at
 // each document's date.
-func (s *Service) newPrinter(k document.Kind, current bool) *printer {
-	return &printer{
+func (s Service) NewPrinter(k document.Kind, current bool) *Printer {
+	return &Printer{
 		File:    document.File{Training: s.Training},
 		service: s,
 		kind:    k,
@@ -56,9 +88,9 @@ func (s *Service) newPrinter(k document.Kind, current bool) *printer {
 	}
 }
 
-// addDocument loads the data of a case's document and appends it to the file, rendered with the district's template of
+// AddDocument loads the data of a case's document and appends it to the file, rendered with the district's template of
 // its date or, with p.current, that of today.
-func (p *printer) addDocument(ctx context.Context, c record.Case, d document.Document[any]) error {
+func (p *Printer) AddDocument(ctx context.Context, c record.Case, d document.Document[any]) error {
 	data, err := d.Data(ctx)
 	if err != nil {
 		return err
@@ -77,11 +109,11 @@ func (p *printer) addDocument(ctx context.Context, c record.Case, d document.Doc
 }
 
 // addBundle appends the papers of a bundle. Those of one kind share their template and head.
-func (p *printer) addBundle(ctx context.Context, c record.Case, d document.Document[any], b document.Bundle) error {
+func (p *Printer) addBundle(ctx context.Context, c record.Case, d document.Document[any], b document.Bundle) error {
 	forms := map[string]paperForm{}
 	for i, paper := range b.Papers {
 		if _, isKnown := forms[paper.Kind]; !isKnown {
-			k, err := p.service.DocumentKind(paper.Kind)
+			k, err := p.service.FindKind(paper.Kind)
 			if err != nil {
 				return err
 			}
@@ -106,7 +138,7 @@ type paperForm struct {
 }
 
 // prepareForm opens the district's template of kind k for a document, and builds its head.
-func (p *printer) prepareForm(
+func (p *Printer) prepareForm(
 	ctx context.Context, k document.Kind, c record.Case, d document.Document[any], data any,
 ) (f paperForm, _ error) {
 	versions, err := p.service.Templates.DocumentTemplates(ctx, c.District)
@@ -133,7 +165,7 @@ func (p *printer) prepareForm(
 // buildHead returns the placeholders that all documents share. A serial number (发文字号) is allocated only if the
 // template t prints one, and the document is printed by or for one of its parties. Other readers see the number that
 // was already allocated, or a blank.
-func (p *printer) buildHead(
+func (p *Printer) buildHead(
 	ctx context.Context, k document.Kind, t *document.Template, c record.Case, d document.Document[any], data any,
 ) (document.Head, error) {
 	head := document.Head{Number: c.Number, Day: d.At}
@@ -178,7 +210,7 @@ func worksForIssuerOrParty(who *access.Principal, issuer string, parties []strin
 	})
 }
 
-func (s *Service) openTemplate(
+func (s Service) openTemplate(
 	ctx context.Context, k document.Kind, version document.TemplateVersion,
 ) (*document.Template, error) {
 	content, err := s.Templates.DocumentTemplateFile(ctx, version)
@@ -192,26 +224,26 @@ func (s *Service) openTemplate(
 	return t, nil
 }
 
-// isWordOnly reports whether a browser cannot print a version of a template. One that does not open counts as
+// IsWordOnly reports whether a browser cannot print a version of a template. One that does not open counts as
 // printable: the attempt to print then reports why.
-func (s *Service) isWordOnly(ctx context.Context, k document.Kind, version document.TemplateVersion) bool {
+func (s Service) IsWordOnly(ctx context.Context, k document.Kind, version document.TemplateVersion) bool {
 	if version.Builtin() {
 		return false
 	}
-	if known, ok := s.wordOnlyTemplates.Load(version); ok {
+	if known, ok := s.WordOnly.Load(version); ok {
 		return known.(bool)
 	}
 	t, err := s.openTemplate(ctx, k, version)
 	if err != nil {
 		return false
 	}
-	s.wordOnlyTemplates.Store(version, len(t.Limits) > 0)
+	s.WordOnly.Store(version, len(t.Limits) > 0)
 	return len(t.Limits) > 0
 }
 
 // FillNotice renders a notice for print, with link, which may be empty, as its QR code. A notice is public, so
 // no scope applies.
-func (s *Service) FillNotice(ctx context.Context, n record.Notice, link string) (*document.File, error) {
+func (s Service) FillNotice(ctx context.Context, n record.Notice, link string) (*document.File, error) {
 	units, err := s.Access.Units(ctx)
 	if err != nil {
 		return nil, err
@@ -221,7 +253,7 @@ func (s *Service) FillNotice(ctx context.Context, n record.Notice, link string) 
 	if err != nil {
 		return nil, err
 	}
-	p := s.newPrinter(noticedoc.Kind(nil), false)
+	p := s.NewPrinter(noticedoc.Kind(nil), false)
 	p.Title = n.Title + n.TitleMark()
 
 	d := document.Document[any]{
@@ -240,16 +272,16 @@ func (s *Service) FillNotice(ctx context.Context, n record.Notice, link string) 
 		p.filer = seen.Unit
 	}
 
-	return &p.File, p.addDocument(ctx, c, d)
+	return &p.File, p.AddDocument(ctx, c, d)
 }
 
 // FillIssued renders a document that a module issues to a person outside the console. It checks no
 // permission: the module must.
-func (s *Service) FillIssued(
+func (s Service) FillIssued(
 	ctx context.Context, k document.Kind, c record.Case, d document.Document[any],
 ) (*document.File, error) {
-	p := s.newPrinter(k, false)
+	p := s.NewPrinter(k, false)
 	p.Title = c.Number + " " + d.Title
 	p.delivers = true
-	return &p.File, p.addDocument(ctx, c, d)
+	return &p.File, p.AddDocument(ctx, c, d)
 }

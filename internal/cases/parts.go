@@ -1,0 +1,83 @@
+package cases
+
+import (
+	"context"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/cases/debts"
+	"gongzhi/internal/cases/duties"
+	"gongzhi/internal/cases/invoices"
+	"gongzhi/internal/cases/printing"
+)
+
+// This file builds the small services of the packages below this one. They hold no state apart from the caches of
+// Service, so each call builds a new one.
+
+// Debts returns the service for the money that ended cases still owe.
+func (s *Service) Debts() debts.Service {
+	return debts.Service{
+		Access:  s.Access,
+		Reader:  s.Reader,
+		Lists:   s.Lists,
+		Writer:  s.Commands,
+		Intakes: s.Intakes,
+		Clock:   s.Clock,
+		HasDebt: &s.hasDebt,
+	}
+}
+
+// Duties returns the service for the work that no task asks for. It knows the DutySources that are set by then.
+func (s *Service) Duties() duties.Service {
+	return duties.Service{
+		Access:    s.Access,
+		Sources:   s.DutySources,
+		Planner:   s.Lists,
+		Calendars: s.Reader,
+		People:    s.People,
+		Settings:  s.Settings,
+		Clock:     s.Clock,
+		Logger:    s.Logger,
+	}
+}
+
+// DelegatedDuties implements access.WorkWithoutTasks, which is needed before the modules provide their DutySources.
+func (s *Service) DelegatedDuties(ctx context.Context, deputy *access.Principal) map[string][]string {
+	return s.Duties().Delegated(ctx, deputy)
+}
+
+// Invoices returns the checker of repeated invoices.
+func (s *Service) Invoices() invoices.Checker {
+	checker := invoices.Checker{
+		Access:     s.Access,
+		Reader:     s.Reader,
+		Lists:      s.Lists,
+		Procedures: s,
+		Catalog:    s.Catalog,
+		Clock:      s.Clock,
+		Uses:       &s.invoiceUses,
+	}
+	for _, e := range s.Extensions {
+		if e.PaidInvoices != nil {
+			checker.Paid = append(checker.Paid, e.PaidInvoices)
+		}
+	}
+	return checker
+}
+
+// InvoiceClaim returns the case as the checker of invoices takes it.
+func (loaded Loaded) InvoiceClaim() invoices.Claim {
+	return invoices.Claim{Proc: loaded.Proc, Case: loaded.Case, Tasks: loaded.Tasks}
+}
+
+// Printing returns the service that fills the templates of documents.
+func (s *Service) Printing() printing.Service {
+	return printing.Service{
+		Access:    s.Access,
+		Reader:    s.Reader,
+		Templates: s.Templates,
+		Serials:   s.Serials,
+		Training:  s.Training,
+		FindKind:  s.DocumentKind,
+		WordOnly:  &s.wordOnlyTemplates,
+	}
+}

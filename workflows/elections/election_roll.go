@@ -16,7 +16,7 @@ import (
 // to it answered.
 
 // electorateActivities names the activities of a voters' roll by method; its value is never used.
-var electorateActivities *electorate.Activities
+var electorateActivities *electorate.Rolls
 
 // registerVoters waits until the registration of voters has ended, and then calls publishRoll.
 func (c electionCase) registerVoters() {

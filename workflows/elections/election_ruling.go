@@ -20,7 +20,7 @@ import (
 // void, and postponing it.
 
 // postponementActivities names the activity of a postponement by method; its value is never used.
-var postponementActivities *postponement.Activities
+var postponementActivities *postponement.Postponements
 
 // complaintActivities names the activity of a complaint by method; its value is never used.
 var complaintActivities *count.Orders

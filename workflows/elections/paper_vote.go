@@ -13,7 +13,7 @@ import (
 )
 
 // countActivities names the activities of a count on paper by method; its value is never used.
-var countActivities *count.Activities
+var countActivities *count.Counts
 
 // paperVote is the part that elections, by-elections and recalls share. People vote on paper, and each round of voting
 // (a ballot) is counted, confirmed by a witness and announced.

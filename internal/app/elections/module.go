@@ -79,8 +79,8 @@ func New(d Deps) (module.Module, Reads) {
 	return m, Reads{s.Reader, d.Hooks}
 }
 
-func newRollActivities(d Deps, s *electionstore.Store) *electorate.Activities {
-	return &electorate.Activities{
+func newRollActivities(d Deps, s *electionstore.Store) *electorate.Rolls {
+	return &electorate.Rolls{
 		Store: s,
 		CountVoters: func(ctx context.Context, number string, imported int64) (int64, error) {
 			filed, err := d.Filed.Filed(ctx, number)
@@ -92,8 +92,8 @@ func newRollActivities(d Deps, s *electionstore.Store) *electorate.Activities {
 	}
 }
 
-func newCountActivities(d Deps, s *electionstore.Store) *count.Activities {
-	return &count.Activities{
+func newCountActivities(d Deps, s *electionstore.Store) *count.Counts {
+	return &count.Counts{
 		Store:  s,
 		Filed:  d.Filed.Filed,
 		Events: d.Filed,

@@ -14,7 +14,7 @@ import (
 
 // pastActivityResults returns the function that lists what an activity of elections may have returned in a past call.
 func pastActivityResults(
-	counts *count.Activities, rolls *electorate.Activities,
+	counts *count.Counts, rolls *electorate.Rolls,
 ) func(context.Context, record.PastCall) ([]any, error) {
 	return func(ctx context.Context, call record.PastCall) ([]any, error) {
 		switch call.Activity {

@@ -17,8 +17,8 @@ import (
 
 // newPostponementActivities returns the activities of a postponement, which move election days by
 // amending the elections.
-func newPostponementActivities(d Deps) *postponement.Activities {
-	return &postponement.Activities{
+func newPostponementActivities(d Deps) *postponement.Postponements {
+	return &postponement.Postponements{
 		Filed: d.Filed.Filed,
 		Hooks: d.Hooks[elections.Postponement],
 		Amend: func(ctx context.Context, key string, by procedure.Actor, m elections.Move) (string, error) {

@@ -12,10 +12,10 @@ import (
 	"gongzhi/rules"
 )
 
-// Activities holds the Temporal activities of an election's count. Recorded histories depend on the method names.
+// Counts holds the Temporal activities of an election's count. Recorded histories depend on the method names.
 // Every activity is idempotent. A problem that people must fix is returned as a result (Why), not as an error, which
 // the engine would retry for ever. No name passes through the engine.
-type Activities struct {
+type Counts struct {
 	Store Store
 	// Filed returns a case with its current application.
 	Filed  func(ctx context.Context, number string) (*procedure.Filed, error)
@@ -29,82 +29,9 @@ type Activities struct {
 	Now       func() time.Time // case time
 }
 
-// Opening is the input of OpenBallot and CountBallot.
-type Opening struct {
-	Number  string           `json:"number"`
-	N       int              `json:"n"`
-	Kind    Kind             `json:"kind"`
-	Day     calendar.Date    `json:"day"`
-	Figures map[string]int64 `json:"figures,omitempty"` // the case's legal figures, for the first ballot
-	AsOf    procedure.AsOf   `json:"as_of,omitzero"`
-	// Revised marks the count of a ballot whose result is published, after a person has left or was found unfit.
-	Revised bool `json:"revised,omitempty"`
-}
-
-// Judged is the result of CountBallot.
-type Judged struct {
-	procedure.Counted
-	Why string `json:"why,omitempty"` // what users must correct before the ballot can be counted
-	// Excess is how many stations returned more ballots than they issued.
-	Excess int `json:"excess,omitempty"`
-	// Doubtful is how many stations have an implausible sheet.
-	Doubtful int `json:"doubtful,omitempty"`
-	// ClosedTooEarly is true if the polls were closed, or counting began, while people could still vote.
-	ClosedTooEarly bool `json:"closed_too_early,omitempty"`
-	// Unlisted is how many of the elected are not on the voters' roll.
-	Unlisted int `json:"unlisted,omitempty"`
-	// Voided is the effect of the void boxes on the result; empty if there are none.
-	Voided elections.VoidEffect `json:"voided,omitempty"`
-	// DroppedMayDecide is true if an over-full mobile box is left out, and the result may depend on that.
-	DroppedMayDecide bool `json:"dropped_may_decide,omitempty"`
-	// Organisers is how many of the elected write-ins have the name of a member of the election committee.
-	Organisers int `json:"organisers,omitempty"`
-	// Strangers is how many write-ins have votes, are not elected, and are not on the voters' roll.
-	Strangers int `json:"strangers,omitempty"`
-	// Unvetted is how many of the elected are write-ins whom nobody has vetted.
-	Unvetted int `json:"unvetted,omitempty"`
-	// Changed is true if a revised count differs from the published result.
-	Changed bool `json:"changed,omitempty"`
-}
-
-// ForWitness returns the Chinese summary of the count for the witness to confirm, with warnings of void boxes
-// and doubtful sheets.
-func (j Judged) ForWitness() string {
-	text := j.Text()
-	if j.Voided != "" {
-		text += "；有票箱作废，" + j.Voided.Text()
-	}
-	if j.Organisers > 0 {
-		text += "；" + j.OrganisersWarning()
-	}
-	if j.Strangers > 0 {
-		text += fmt.Sprintf("；有 %d 位得票的另选人不在选民名单上，请核对姓名", j.Strangers)
-	}
-	if j.ClosedTooEarly {
-		text += "；登记投票结束时尚有选民未投票，请查明是否有选民因此未能投票"
-	}
-
-	switch {
-	case j.Excess > 0 && j.State != rules.ElectionVoid:
-		return text + fmt.Sprintf("；有 %d 个投票站收回的选票多于发出的，请查明原因后确认", j.Excess)
-	case j.Doubtful > 0:
-		return text + fmt.Sprintf("；有 %d 个投票站的计票单有疑点，请查明原因后确认", j.Doubtful)
-	}
-
-	return text
-}
-
-// OrganisersWarning returns the warning that members of the election committee are elected, or "" if none is.
-func (j Judged) OrganisersWarning() string {
-	if j.Organisers == 0 {
-		return ""
-	}
-	return fmt.Sprintf("经另选当选的人员中有 %d 位是选举委员会成员，请查明是否影响投票和计票", j.Organisers)
-}
-
 // OpenBallot builds ballot o.N from the case's current form and stores it, unless it exists, so that its
 // sheets can be entered.
-func (a *Activities) OpenBallot(ctx context.Context, o Opening) error {
+func (a *Counts) OpenBallot(ctx context.Context, o Opening) error {
 	ctx = o.AsOf.Context(ctx)
 	ballots, err := a.Store.ElectionBallots(ctx, o.Number)
 	if err != nil {
@@ -131,7 +58,7 @@ func (a *Activities) OpenBallot(ctx context.Context, o Opening) error {
 }
 
 // loadCase returns the hooks of a case's procedure, and its form.
-func (a *Activities) loadCase(ctx context.Context, number string) (elections.Hooks, []byte, error) {
+func (a *Counts) loadCase(ctx context.Context, number string) (elections.Hooks, []byte, error) {
 	filed, err := a.Filed(ctx, number)
 	if err != nil {
 		return elections.Hooks{}, nil, err
@@ -142,27 +69,9 @@ func (a *Activities) loadCase(ctx context.Context, number string) (elections.Hoo
 	return a.Hooks[filed.Kind], filed.Form, nil
 }
 
-// findUnlistedWinners returns the winners so far whose eligibility the voters' roll puts in doubt.
-func (a *Activities) findUnlistedWinners(ctx context.Context, number string, seated []rules.Seated) ([]string, error) {
-	hooks, form, err := a.loadCase(ctx, number)
-	if err != nil || hooks.Unlisted == nil {
-		return nil, err
-	}
-	return hooks.Unlisted(ctx, number, form, electedNames(seated))
-}
-
-// listDisqualified returns the people of a case whom the street has disqualified.
-func (a *Activities) listDisqualified(ctx context.Context, number string) ([]string, error) {
-	hooks, form, err := a.loadCase(ctx, number)
-	if err != nil || hooks.Disqualified == nil {
-		return nil, err
-	}
-	return hooks.Disqualified(form)
-}
-
 // loadElection reads the election's terms and stations from a case's form and legal figures. Those who may
 // vote of a settled roll override the voter count.
-func (a *Activities) loadElection(
+func (a *Counts) loadElection(
 	ctx context.Context, number string, figures map[string]int64,
 ) (rules.Election, []elections.Station, error) {
 	hooks, form, err := a.loadCase(ctx, number)
@@ -190,32 +99,14 @@ func (a *Activities) loadElection(
 }
 
 // ReadyBallot returns why a count cannot end yet, or the zero value if it can.
-func (a *Activities) ReadyBallot(ctx context.Context, number string) (procedure.BlockReason, error) {
+func (a *Counts) ReadyBallot(ctx context.Context, number string) (procedure.BlockReason, error) {
 	return procedure.AsBlockReason(Ready(ctx, a.Store, number))
-}
-
-// Ready returns a refusal if a case has no ballot, or if its last ballot fails CheckReady. Both the API and
-// the workflow use it.
-func Ready(ctx context.Context, r Reader, number string) error {
-	ballots, err := r.ElectionBallots(ctx, number)
-	if err != nil {
-		return err
-	}
-	if len(ballots) == 0 {
-		return procedure.Errorf(procedure.Conflict, CodeBallot, "尚未投票。")
-	}
-	last := ballots[len(ballots)-1]
-	sheets, err := r.CountSheets(ctx, number, last.N)
-	if err != nil {
-		return err
-	}
-	return last.CheckReady(sheets)
 }
 
 // CountBallot counts the ballot opening.N and stores the result. If the sheets are not ready, it returns the reason in
 // judged.Why instead. If their sum is impossible, it also sets them aside to be entered again. It may be called again
 // after a winner's election has become void.
-func (a *Activities) CountBallot(ctx context.Context, opening Opening) (judged Judged, err error) {
+func (a *Counts) CountBallot(ctx context.Context, opening Opening) (judged Judged, err error) {
 	ctx = opening.AsOf.Context(ctx)
 	ballots, err := a.Store.ElectionBallots(ctx, opening.Number)
 	if err != nil {
@@ -241,12 +132,11 @@ func (a *Activities) CountBallot(ctx context.Context, opening Opening) (judged J
 		return judged, err
 	}
 
-	ballots[at].Election.Retired = now.Retired
-	announced := ballots[at].keepAnnouncedWinners(ballots[:at], sheets, now, disqualified, opening.Revised)
-	r, err := ballots[at].Count(ballots[:at], sheets, now.Barred)
+	b, earlier := ballots[at], ballots[:at]
+	r, err := b.CountKeepingWinners(earlier, sheets, now, disqualified, opening.Revised)
 	h, err := procedure.AsBlockReason(err)
 	if h.Code == CodeResult { // agreed sheets are locked, and the witness is not asked without a result
-		err = a.Store.ReopenSheets(ctx, opening.Number, opening.N, ballots[at].Round)
+		err = a.Store.ReopenSheets(ctx, opening.Number, opening.N, b.Round)
 	}
 
 	judged.Why = h.Why
@@ -254,35 +144,19 @@ func (a *Activities) CountBallot(ctx context.Context, opening Opening) (judged J
 		return judged, err
 	}
 	r.At = a.Now()
-	r.Day = ballots[at].Day
-	r.Announced = announced
-	if last := ballots[at].LastDay(); last != r.Day {
-		r.LaterDay = last
-	}
-	if old := ballots[at].Result; old != nil {
-		r.At = old.At
+	if b.Result != nil {
+		r.At = b.Result.At
 	}
 
 	if r.Unlisted, err = a.findUnlistedWinners(ctx, opening.Number, r.Result.Seated); err != nil {
 		return judged, err
 	}
-	judged.Counted = r.summary(ballots[at])
-	judged.Excess = len(r.Excess)
-	judged.Unlisted = len(r.Unlisted)
-	judged.Doubtful = len(r.Doubts)
-	r.Incidents, r.Voided = ballots[at].incidentNotes(ballots[:at], sheets)
-	notes, tooEarly := ballots[at].earlyCloseNotes(sheets)
-	r.Incidents = append(notes, r.Incidents...)
-	if ballots[at].Tie != nil && r.Result.State == rules.ElectionValid {
-		r.Incidents = append(r.Incidents, "本次仅对得票相同的人员投票；应选和当选人数包括此前投票已确定的人数。")
-	}
-
-	judged.Voided, judged.ClosedTooEarly = r.Voided, tooEarly
-	judged.DroppedMayDecide = len(r.Void) > 0 && r.Voided != elections.VoidHarmless
-	if err := a.compareWriteIns(ctx, opening.Number, ballots[at], &r, &judged); err != nil {
+	judged = b.Judge(earlier, sheets, &r)
+	if err := a.compareWriteIns(ctx, opening.Number, b, &r, &judged); err != nil {
 		return judged, err
 	}
-	if err := a.assessCandidates(ctx, opening, ballots[at], now, &r, &judged); err != nil {
+	b.AssessCandidates(now, opening.Revised, &r, &judged)
+	if judged.Unvetted, err = a.countUnvetted(ctx, opening.Number, r.Result.Seated); err != nil {
 		return judged, err
 	}
 
@@ -291,29 +165,41 @@ func (a *Activities) CountBallot(ctx context.Context, opening Opening) (judged J
 
 // RecountBallot drops ballot n's result and sets aside the sheets that the witness has chosen, or all, to
 // be entered again.
-func (a *Activities) RecountBallot(ctx context.Context, number string, n int) error {
+func (a *Counts) RecountBallot(ctx context.Context, number string, n int) error {
 	return a.Store.SettleBallot(ctx, number, n, nil)
 }
 
-// Counted returns the summary of a counted ballot.
-func (b Ballot) Counted() procedure.Counted { return b.Result.summary(b) }
+// closingTime returns when the polls of a case close on a day. It is zero where the published hours cannot be read.
+func (a *Counts) closingTime(ctx context.Context, number string, day calendar.Date) (time.Time, error) {
+	hooks, form, err := a.loadCase(ctx, number)
+	if err != nil || hooks.Hours == nil {
+		return time.Time{}, err
+	}
+	hours, err := hooks.Hours(form)
+	closes, _ := elections.ClosingTime(hours, day)
+	return closes, err
+}
 
-// summary returns the result of ballot b in numbers, without names.
-func (r Result) summary(b Ballot) procedure.Counted {
-	c := procedure.Counted{
-		Ballot:           b.N,
-		State:            r.Result.State,
-		Next:             r.Result.Next,
-		Voters:           b.Election.Voters,
-		Issued:           r.Sheet.Issued,
-		Returned:         r.Sheet.Returned,
-		Sitting:          int64(len(r.Result.Seated)),
-		TooFewCandidates: slices.ContainsFunc(r.Open, rules.Contest.Short),
+// Deciding is the input of DecideStations.
+type Deciding struct {
+	Number   string             `json:"number"`
+	N        int                `json:"n"`
+	Decision elections.Decision `json:"decision"`
+	Figures  map[string]int64   `json:"figures,omitempty"`
+	AsOf     procedure.AsOf     `json:"as_of"` // its command identifies the decision
+}
+
+// DecideStations stores a decision about polling stations on ballot d.N, and drops the ballot's unannounced result.
+// It is idempotent.
+func (a *Counts) DecideStations(ctx context.Context, d Deciding) error {
+	ctx = d.AsOf.Context(ctx)
+	_, stations, err := a.loadElection(ctx, d.Number, d.Figures)
+	if err != nil {
+		return err
 	}
-	for _, o := range r.Result.Offices {
-		c.Recall = o.Office == rules.Recalled
-		c.Seats += o.Seats
-		c.Filled += int64(len(o.Elected))
-	}
-	return c
+	return a.Store.AddIncident(ctx, d.Number, d.N, elections.Incident{
+		Decision: d.Decision,
+		ID:       d.AsOf.Command,
+		At:       a.Now(),
+	}, stations)
 }

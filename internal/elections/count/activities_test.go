@@ -80,8 +80,8 @@ func newPolling(t *testing.T, stations ...string) *polling {
 	return p
 }
 
-func (p *polling) acts() *Activities {
-	return &Activities{
+func (p *polling) acts() *Counts {
+	return &Counts{
 		Store:  p,
 		Now:    func() time.Time { return time.Time{} },
 		Filed:  func(context.Context, string) (*procedure.Filed, error) { return &procedure.Filed{}, nil },

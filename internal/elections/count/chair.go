@@ -1,11 +1,9 @@
 package count
 
 import (
-	"context"
 	"slices"
 
 	"gongzhi/internal/elections"
-	"gongzhi/internal/procedure"
 	"gongzhi/rules"
 )
 
@@ -23,17 +21,4 @@ func FindDirectorOffice(ballots []Ballot) (office elections.Office, isSettled bo
 		return office, office.Head != "" || b.Result.Result.Next == rules.NextMayRest
 	}
 	return office, false
-}
-
-// IsChairAwaited reports whether a community's director post is vacant, or has a holder whom the election's result
-// does not allow. A former director who still holds it would get the new committee's tasks too.
-func (a *Activities) IsChairAwaited(ctx context.Context, number, community string) (bool, error) {
-	ballots, err := a.Store.ElectionBallots(ctx, number)
-	if err != nil {
-		return false, err
-	}
-	office, isSettled := FindDirectorOffice(ballots)
-	directors, err := a.Directors(ctx, community)
-	mustLeave := func(p procedure.Person) bool { return !office.MayBeHeldBy(p) }
-	return isSettled && (len(directors) == 0 || slices.ContainsFunc(directors, mustLeave)), err
 }

@@ -39,7 +39,7 @@ func TestChairIsAwaitedUnlessTheOnlyDirector(t *testing.T) {
 		"beside the new chair": {[]procedure.Person{former, chair}, true},
 	} {
 		directors := func(context.Context, string) ([]procedure.Person, error) { return row.directors, nil }
-		got, err := (&Activities{Store: store, Directors: directors}).IsChairAwaited(t.Context(), "1", "0101")
+		got, err := (&Counts{Store: store, Directors: directors}).IsChairAwaited(t.Context(), "1", "0101")
 		require.NoError(t, err)
 		require.Equal(t, row.want, got, name)
 	}

@@ -1,7 +1,6 @@
 package count
 
 import (
-	"context"
 	"fmt"
 	"time"
 
@@ -169,15 +168,4 @@ func (b Ballot) ClosesAt() time.Time {
 		}
 	}
 	return last
-}
-
-// closingTime returns when the polls of a case close on a day. It is zero where the published hours cannot be read.
-func (a *Activities) closingTime(ctx context.Context, number string, day calendar.Date) (time.Time, error) {
-	hooks, form, err := a.loadCase(ctx, number)
-	if err != nil || hooks.Hours == nil {
-		return time.Time{}, err
-	}
-	hours, err := hooks.Hours(form)
-	closes, _ := elections.ClosingTime(hours, day)
-	return closes, err
 }

@@ -48,97 +48,25 @@ func (r Result) outcome() string {
 	return text
 }
 
-// ReopenBallot drops ballot n's result, has all its sheets entered again, and holds back the later ballots.
-func (a *Activities) ReopenBallot(ctx context.Context, number string, n int) error {
-	all, err := a.Store.AllBallots(ctx, number)
-	if err != nil {
-		return err
+// Reopen drops the ballot's result, starts a new round of sheets, and holds back the later ballots up to the number
+// last. It does nothing if the ballot has no result.
+func (b *Ballot) Reopen(last int) {
+	if b.Result == nil {
+		return
 	}
-	return a.Store.ChangeBallot(ctx, number, n, func(b *Ballot) error {
-		if b.Result != nil { // otherwise this is a repeated call
-			b.Reopened = &Reopening{Outcome: b.Result.outcome(), Skips: b.Skips, Announced: b.Result.announcement()}
-			b.Result = nil
-			b.Round = b.Round + 1
-			b.Skips = all[len(all)-1].N - n
-		}
-		return nil
-	})
+	b.Reopened = &Reopening{Outcome: b.Result.outcome(), Skips: b.Skips, Announced: b.Result.announcement()}
+	b.Result = nil
+	b.Round++
+	b.Skips = last - b.N
 }
 
-// RestoreLaterBallots lets the ballots after n stand again, and returns true, if the recount of n has left its
-// outcome as it was.
-func (a *Activities) RestoreLaterBallots(ctx context.Context, number string, n int) (stand bool, err error) {
-	err = a.Store.ChangeBallot(ctx, number, n, func(b *Ballot) error {
-		stand = b.Result != nil && b.Reopened != nil && b.Result.outcome() == b.Reopened.Outcome
-		if stand {
-			b.Skips = b.Reopened.Skips
-		}
-		return nil
-	})
-	return stand, err
-}
-
-// CorrectBallots applies the case's latest correction to its ballots. All get the right spelling of names. Those that
-// are still to be counted get the right number of voters, women, relatives, mobile boxes and closing time too.
-func (a *Activities) CorrectBallots(ctx context.Context, number string, figures map[string]int64) error {
-	hooks, _, err := a.loadCase(ctx, number)
-	if err != nil {
-		return err
+// RestoreLater lets the later ballots stand again, and returns true, if the recount has left the outcome as it was.
+func (b *Ballot) RestoreLater() bool {
+	stand := b.Result != nil && b.Reopened != nil && b.Result.outcome() == b.Reopened.Outcome
+	if stand {
+		b.Skips = b.Reopened.Skips
 	}
-
-	before, after, err := a.readLastCorrection(ctx, number)
-	if err != nil {
-		return err
-	}
-	patch := procedure.NewPatch(before, after)
-	was, err := readTerms(hooks, patch.RespellCandidates(before), figures)
-	if err != nil {
-		return err
-	}
-
-	is, err := readTerms(hooks, after, figures)
-	if err != nil {
-		return err
-	}
-	if err := hooks.MarkStruck(ctx, number, after, is.stations); err != nil {
-		return err
-	}
-
-	all, err := a.Store.AllBallots(ctx, number)
-	if err != nil {
-		return err
-	}
-
-	counting := false // the ballots after one that is being counted again are evaluated again too
-	for _, b := range all {
-		counting = counting || b.Result == nil
-		err := a.Store.ChangeBallot(ctx, number, b.N, func(b *Ballot) error {
-			err := b.respell(patch)
-			if counting {
-				b.correctTerms(was, is)
-			}
-			return err
-		})
-		if err != nil {
-			return err
-		}
-	}
-
-	return nil
-}
-
-// readLastCorrection returns the forms before and after the latest correction of a case.
-func (a *Activities) readLastCorrection(ctx context.Context, number string) (before, after json.RawMessage, err error) {
-	events, err := a.Events.Events(ctx, number, 0, 0)
-	if err != nil {
-		return nil, nil, err
-	}
-	for _, e := range slices.Backward(events) {
-		if e.Type == procedure.CaseCorrected {
-			return procedure.FormBefore(events, e.Seq), e.Fields, nil
-		}
-	}
-	return nil, nil, fmt.Errorf("%s has no correction", number)
+	return stand
 }
 
 // RespellAfterClosing gives ballots the names that were corrected after their case had closed, in place. No workflow
@@ -180,6 +108,35 @@ func (b *Ballot) respell(patch procedure.Patch) error {
 	maps.Copy(names, b.Spellings)
 	b.Spellings = names
 	return nil
+}
+
+// Correction is what a correction of a case's form changes in its ballots.
+type Correction struct {
+	patch   procedure.Patch
+	was, is terms
+}
+
+// NewCorrection compares the forms of a case before and after a correction.
+func NewCorrection(
+	ctx context.Context, hooks elections.Hooks, number string, before, after json.RawMessage, figures map[string]int64,
+) (c Correction, err error) {
+	c.patch = procedure.NewPatch(before, after)
+	if c.was, err = readTerms(hooks, c.patch.RespellCandidates(before), figures); err != nil {
+		return c, err
+	}
+	if c.is, err = readTerms(hooks, after, figures); err != nil {
+		return c, err
+	}
+	return c, hooks.MarkStruck(ctx, number, after, c.is.stations)
+}
+
+// Apply gives b the right spelling of names, and the right terms too if it is still to be counted.
+func (c Correction) Apply(b *Ballot, counting bool) error {
+	err := b.respell(c.patch)
+	if counting {
+		b.correctTerms(c.was, c.is)
+	}
+	return err
 }
 
 // terms is what a ballot takes from a form.

@@ -13,7 +13,7 @@ import (
 // stored. This file lists the possible results for the rebuild to try.
 
 // PastCountResults lists what CountBallot may have returned in a past call, the likeliest first. It writes nothing.
-func PastCountResults(ctx context.Context, a Activities, call record.PastCall) ([]any, error) {
+func PastCountResults(ctx context.Context, a Counts, call record.PastCall) ([]any, error) {
 	o := call.Args[0].(Opening)
 	a.Store = readOnlyStore{a.Store}
 	ballots, err := a.Store.ElectionBallots(ctx, o.Number)
@@ -60,7 +60,7 @@ func (readOnlyStore) ReopenSheets(context.Context, string, int, int) error     {
 
 // PastMemberCounts lists what a past CountMembers call may have returned: today's count, no members, or
 // a full committee.
-func PastMemberCounts(ctx context.Context, a *Activities, call record.PastCall) ([]any, error) {
+func PastMemberCounts(ctx context.Context, a *Counts, call record.PastCall) ([]any, error) {
 	const fullCommittee = 9
 	today, err := a.CountMembers(ctx, call.Args[0].(string))
 	return []any{today, elections.Remaining{Known: true}, elections.Remaining{Known: true, Members: fullCommittee}}, err

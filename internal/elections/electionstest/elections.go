@@ -152,13 +152,13 @@ func Files(v *servertest.World, t *testing.T, kind procedure.Kind, prefix string
 
 // Tallying returns the activities and the input with which the workflow would open and count the first
 // ballot.
-func Tallying(v *servertest.World, t *testing.T) (*count.Activities, count.Opening) {
+func Tallying(v *servertest.World, t *testing.T) (*count.Counts, count.Opening) {
 	filing, err := v.Store.CaseFiling(t.Context(), ElectionNumber)
 	require.NoError(t, err)
 	pack, err := rules.Load(election.PackID)
 	require.NoError(t, err)
 
-	acts := &count.Activities{
+	acts := &count.Counts{
 		Store: Store(v),
 		Now:   v.App.Clock.Now,
 		Filed: func(_ context.Context, number string) (*procedure.Filed, error) {

@@ -8,28 +8,28 @@ import (
 	"gongzhi/internal/procedure"
 )
 
-// Activities holds the Temporal activities for an election's roll, the list of who may vote. To settle a roll is to
+// Rolls holds the Temporal activities for an election's roll, the list of who may vote. To settle a roll is to
 // make it final. Recorded histories depend on the method names. Every activity is idempotent, and no voter's name is
 // sent to Temporal.
-type Activities struct {
+type Rolls struct {
 	Store Store
 	// CountVoters returns how many people may vote in a case whose roll has so many.
 	CountVoters func(ctx context.Context, number string, imported int64) (int64, error)
 }
 
 // ReadyElectorate returns why a case's roll cannot be made final yet, or the zero value if it can.
-func (a *Activities) ReadyElectorate(ctx context.Context, number string, p Place) (procedure.BlockReason, error) {
+func (a *Rolls) ReadyElectorate(ctx context.Context, number string, p Place) (procedure.BlockReason, error) {
 	return procedure.AsBlockReason(Ready(ctx, a.Store, number, p))
 }
 
 // SettleElectorate finalizes the newest version of a roll.
-func (a *Activities) SettleElectorate(ctx context.Context, number string) error {
+func (a *Rolls) SettleElectorate(ctx context.Context, number string) error {
 	_, err := a.Store.SettleElectorate(ctx, number)
 	return err
 }
 
 // ReopenElectorate reopens a settled roll for verification.
-func (a *Activities) ReopenElectorate(ctx context.Context, number string) error {
+func (a *Rolls) ReopenElectorate(ctx context.Context, number string) error {
 	return a.Store.ReopenElectorate(ctx, number)
 }
 
@@ -42,7 +42,7 @@ type Changes struct {
 // ElectorateChanges returns a roll's current number of voters, and whether it was corrected after its publication.
 // published and voters are the time of that publication and the number of voters in it. Without a stored roll it
 // returns the zero value.
-func (a *Activities) ElectorateChanges(
+func (a *Rolls) ElectorateChanges(
 	ctx context.Context, number string, published time.Time, voters int64,
 ) (Changes, error) {
 	versions, err := a.Store.ElectorateVersions(ctx, number)
@@ -60,7 +60,7 @@ func (a *Activities) ElectorateChanges(
 // IsElectorateUnchallenged reports whether a case has a stored roll that can be made final as it was published: nobody
 // has objected to it since, it is not corrected, and nobody is on another roll. published and voters are as for
 // ElectorateChanges.
-func (a *Activities) IsElectorateUnchallenged(
+func (a *Rolls) IsElectorateUnchallenged(
 	ctx context.Context, number string, p Place, published time.Time, voters int64,
 ) (bool, error) {
 	changes, err := a.ElectorateChanges(ctx, number, published, voters)
@@ -77,7 +77,7 @@ func (a *Activities) IsElectorateUnchallenged(
 
 // CopyElectorate copies the roll of a void election to the election that repeats it, and settles the copy. The voters
 // keep their numbers. It does nothing if the void election has no stored roll.
-func (a *Activities) CopyElectorate(ctx context.Context, from, to string, p Place, by string, at time.Time) error {
+func (a *Rolls) CopyElectorate(ctx context.Context, from, to string, p Place, by string, at time.Time) error {
 	versions, err := a.Store.ElectorateVersions(ctx, to)
 	if err != nil {
 		return err

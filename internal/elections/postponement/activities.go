@@ -11,8 +11,8 @@ import (
 	"gongzhi/internal/procedure"
 )
 
-// Activities holds the Temporal activity of a postponement. Recorded histories depend on the method name.
-type Activities struct {
+// Postponements holds the Temporal activity of a postponement. Recorded histories depend on the method name.
+type Postponements struct {
 	// Filed returns a case with its current application.
 	Filed func(ctx context.Context, number string) (*procedure.Filed, error)
 	// Hooks are those of postponements.
@@ -23,7 +23,7 @@ type Activities struct {
 
 // MoveElections amends the day of each running election that a postponement covers, in the name of the user who asked
 // for it. It returns a sentence for each election that could not be moved. It is idempotent.
-func (a *Activities) MoveElections(
+func (a *Postponements) MoveElections(
 	ctx context.Context, number string, by procedure.Actor,
 ) (refused []string, err error) {
 	filed, err := a.Filed(ctx, number)

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"iter"
 	"sync"
 	"time"
 
@@ -42,28 +41,6 @@ type Frozen struct {
 	Voters      int64        `json:"voters"`
 	Total       rules.Weight `json:"total"`
 	// Why is the reason if the roll could not be frozen: there is none, or an objection is unanswered.
-	Why string `json:"why,omitempty"`
-}
-
-// Tally is the summary of a count. The poll's Result has the details.
-type Tally struct {
-	Passed bool      `json:"passed"`
-	Text   string    `json:"text"`
-	Short  string    `json:"short"` // text that lists the thresholds that were not met
-	At     time.Time `json:"at"`    // time of the count
-	// All, Cast and Agreed count the voters on the roll, the ballots, and those in favour.
-	All    int64 `json:"all,omitempty"`
-	Cast   int64 `json:"cast,omitempty"`
-	Agreed int64 `json:"agreed,omitempty"`
-	// LacksQuorum is true if too few took part. It is false in histories that earlier releases recorded.
-	LacksQuorum bool `json:"lacks_quorum,omitempty"`
-	// Notice is the result as the paragraphs of a notice. It is empty in histories that earlier releases recorded.
-	Notice string `json:"notice,omitempty"`
-	// Choices has the sum of each choice, as text. Only histories of earlier releases have it, in place of Notice.
-	Choices string `json:"choices,omitempty"`
-	// Marks says how many ballots were entered after the close or set aside; empty: none.
-	Marks string `json:"marks,omitempty"`
-	// Why is the reason if there is no count: what people must fix first.
 	Why string `json:"why,omitempty"`
 }
 
@@ -133,7 +110,7 @@ func (a *Activities) ensureFrozen(ctx context.Context, number string) (Frozen, e
 		return Frozen{}, err
 	}
 
-	v, err := newestRoll(ctx, a.Store, number)
+	v, err := NewestRoll(ctx, a.Store, number)
 	if err != nil {
 		return Frozen{}, err
 	}
@@ -150,57 +127,10 @@ func (a *Activities) ensureFrozen(ctx context.Context, number string) (Frozen, e
 	return Frozen{Version: v.Version, Fingerprint: v.Fingerprint, Voters: p.Voters, Total: p.All}, nil
 }
 
-// freeze groups the lines of a roll version into voters, and stores them with the digests of their codes.
 func (a *Activities) freeze(ctx context.Context, p Poll, v RollVersion) error {
 	a.freezing.Lock()
 	defer a.freezing.Unlock()
-	secret, err := a.Secret.Of(ctx, p.Number)
-	if err != nil {
-		return err
-	}
-
-	codeSecret, err := a.Secret.OfRoll(ctx, p.Number, v.Fingerprint)
-	if err != nil {
-		return err
-	}
-
-	return a.Store.FreezeRoll(ctx, p.Number, v.Version, codeSecret.Codes(p.Number, v.Voters),
-		func(yield func(Voter, error) bool) {
-			roll, lines, err := groupLinesIntoHeads(iterateRollLines(ctx, a.Store, p.Number, v.Version),
-				v.Lines, p.Options)
-			if err != nil {
-				yield(Voter{}, err)
-				return
-			}
-			iterateVoters(p.Number, lines, roll, secret)(yield)
-		})
-}
-
-// iterateRollLines yields the lines of a version of the roll; 0 is the newest. It reads the next page
-// while one is consumed.
-func iterateRollLines(ctx context.Context, r Reader, number string, version int) iter.Seq2[Line, error] {
-	return func(yield func(Line, error) bool) {
-		var reading sync.WaitGroup
-		defer reading.Wait()
-
-		next, err := r.RollLines(ctx, number, version, "", pageSize)
-		for ; err == nil && len(next) > 0; reading.Wait() {
-			part := next
-			next = nil
-			if len(part) == pageSize {
-				reading.Go(func() { next, err = r.RollLines(ctx, number, version, part[pageSize-1].Code, pageSize) })
-			}
-			for _, l := range part {
-				if !yield(l, nil) {
-					return
-				}
-			}
-		}
-
-		if err != nil {
-			yield(Line{}, err)
-		}
-	}
+	return Freeze(ctx, a.Store, a.Secret, p, v)
 }
 
 // ReadyPoll checks the precondition of a task's answer, and returns why the answer is blocked, or the zero
@@ -211,7 +141,7 @@ func (a *Activities) ReadyPoll(ctx context.Context, r Answering) (procedure.Bloc
 
 // RollHead returns the summary of the newest roll for its notice.
 func (a *Activities) RollHead(ctx context.Context, number string) (procedure.RollHead, error) {
-	v, err := newestRoll(ctx, a.Store, number)
+	v, err := NewestRoll(ctx, a.Store, number)
 	return v.Head(), err
 }
 
@@ -297,7 +227,7 @@ func (a *Activities) countAndSaveResult(ctx context.Context, number string) (Tal
 	var t rules.Totals
 	switch {
 	case poll.Imported != nil || poll.State == Preparing:
-		if err := checkCertified(poll); err != nil {
+		if err := CheckCertified(poll); err != nil {
 			return Tally{}, err
 		}
 		t = poll.Imported.Totals
@@ -373,7 +303,7 @@ func (a *Activities) recount(ctx context.Context, number string) (rules.Totals, 
 // FinishPoll ends the objection period (异议期) and makes the result final. A refusal, such as an unanswered or upheld
 // objection, is returned in f.Why.
 func (a *Activities) FinishPoll(ctx context.Context, number string) (f Finished, err error) {
-	if err = checkResultUncontested(ctx, a.Store, number); err == nil {
+	if err = CheckResultUncontested(ctx, a.Store, number); err == nil {
 		err = a.Store.FinishPoll(ctx, number)
 	}
 	f.Why, err = splitRefusal(err)

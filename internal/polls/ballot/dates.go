@@ -1,8 +1,6 @@
 package ballot
 
 import (
-	"cmp"
-	"context"
 	"time"
 
 	"gongzhi/calendar"
@@ -44,34 +42,6 @@ type Dated struct {
 	Disclosure string `json:"disclosure,omitempty"`
 }
 
-// DatePoll computes the dates of a vote's notice and stores the voting window. It returns the dates with the notice's
-// warning of what the result reveals.
-func (a *Activities) DatePoll(ctx context.Context, r Dating) (Dated, error) {
-	cal, err := a.Calendar(ctx)
-	if err != nil {
-		return Dated{}, err
-	}
-
-	p, err := a.Store.Poll(ctx, r.Number)
-	if err != nil {
-		return Dated{}, err
-	}
-	r.Schedule.Days = cmp.Or(r.Schedule.Days, p.Days)
-	d, _, err := r.Dates(cal)
-	if err != nil {
-		return Dated{}, err
-	}
-
-	if d.Voting != nil {
-		if err := a.Store.AnnouncePoll(ctx, r.Number, d.Notice.Due, d.Voting.Due); err != nil {
-			return Dated{}, err
-		}
-	}
-
-	p, err = a.Store.Poll(ctx, r.Number)
-	return Dated{Dates: d, Disclosure: p.DisclosureInNotice()}, err
-}
-
 // DisclosureInNotice is Disclosure for the notice of the vote. Until the roll is frozen its areas can change, so the
 // notice then warns as if they differed.
 func (p Poll) DisclosureInNotice() string {
@@ -99,14 +69,4 @@ func (r Postponing) Dates(cal *calendar.Calendar) procedure.Dates {
 		Notice: endOf(r.Frozen, days.First.AddDays(-1)),
 		Voting: new(endOf(days.First.Start(), days.Last)),
 	}
-}
-
-// PostponePoll stores and returns the new dates of a postponed vote.
-func (a *Activities) PostponePoll(ctx context.Context, r Postponing) (procedure.Dates, error) {
-	cal, err := a.Calendar(ctx)
-	if err != nil {
-		return procedure.Dates{}, err
-	}
-	d := r.Dates(cal)
-	return d, a.Store.AnnouncePoll(ctx, r.Number, d.Notice.Due, d.Voting.Due)
 }

@@ -1,7 +1,6 @@
 package ballot
 
 import (
-	"context"
 	"time"
 
 	"gongzhi/rules"
@@ -36,35 +35,3 @@ type ReceivedPaper struct {
 
 // MayBeExtended reports whether the poll is open, and would be extended if too few took part.
 func (p Poll) MayBeExtended() bool { return p.State == Open && p.Extension > 0 && p.Extended == 0 }
-
-// QuoratePoll reports whether so many have taken part that the vote could pass. It stores Poll.WeighedPaper.
-func (a *Activities) QuoratePoll(ctx context.Context, number string) (bool, error) {
-	p, err := a.Store.Poll(ctx, number)
-	if err != nil {
-		return false, err
-	}
-	totals, err := a.Store.Totals(ctx, number)
-	if err != nil {
-		return false, err
-	}
-
-	isEnough, err := p.Rule.HasEnoughTurnout(totals, rules.Weight{})
-	if err != nil || !p.CountsReceivedPaper {
-		return isEnough, err
-	}
-
-	var weighed int64
-	if !isEnough {
-		received, err := a.Store.ReceivedPaper(ctx, p)
-		if err != nil {
-			return false, err
-		}
-		if isEnough, err = p.Rule.HasEnoughTurnout(totals, received.Least); err != nil {
-			return false, err
-		}
-		if isEnough {
-			weighed = received.Ballots
-		}
-	}
-	return isEnough, a.Store.SetWeighedPaper(ctx, number, weighed)
-}

@@ -44,11 +44,11 @@ func CheckPrecondition(ctx context.Context, r Reader, number string, on procedur
 		if err != nil {
 			return err
 		}
-		return checkCertified(p)
+		return CheckCertified(p)
 	case procedure.OnObjections:
-		return checkResultUncontested(ctx, r, number)
+		return CheckResultUncontested(ctx, r, number)
 	case polls.OnUpheldObjection:
-		return checkObjectionUpheld(ctx, r, number)
+		return CheckObjectionUpheld(ctx, r, number)
 	case procedure.OnSheets:
 		p, err := r.Poll(ctx, number)
 		if err != nil || !p.TakesSheets() {
@@ -83,8 +83,8 @@ func countUncorrected(ctx context.Context, r Reader, number string, shown time.T
 	return slicex.Count(objections, func(o Objection) bool { return o.Upheld && !v.At.After(o.At) }), err
 }
 
-// newestRoll returns the newest version of a poll's roll, or a refusal if none was imported.
-func newestRoll(ctx context.Context, r Reader, number string) (RollVersion, error) {
+// NewestRoll returns the newest version of a poll's roll, or a refusal if none was imported.
+func NewestRoll(ctx context.Context, r Reader, number string) (RollVersion, error) {
 	versions, err := r.RollVersions(ctx, number)
 	if err != nil {
 		return RollVersion{}, err
@@ -97,7 +97,7 @@ func newestRoll(ctx context.Context, r Reader, number string) (RollVersion, erro
 
 // loadUsableRoll is newestRoll, but also refuses a roll that was counted by options which have been corrected since.
 func loadUsableRoll(ctx context.Context, r Reader, number string) (RollVersion, error) {
-	v, err := newestRoll(ctx, r, number)
+	v, err := NewestRoll(ctx, r, number)
 	if err != nil {
 		return v, err
 	}
@@ -109,8 +109,8 @@ func loadUsableRoll(ctx context.Context, r Reader, number string) (RollVersion, 
 	return v, err
 }
 
-// checkCertified refuses unless the result of an official platform has been entered and confirmed by a second person.
-func checkCertified(p Poll) error {
+// CheckCertified refuses unless the result of an official platform has been entered and confirmed by a second person.
+func CheckCertified(p Poll) error {
 	switch {
 	case p.Imported == nil:
 		return refuse(procedure.Conflict, CodeResult, "官方平台的认证结果尚未录入")

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"gongzhi/internal/slicex"
 	"gongzhi/rules"
@@ -159,4 +160,26 @@ func (t Tally) ForNotice() string {
 		return t.Text + "。\n各项票数：" + t.Choices + "。"
 	}
 	return t.Text + "。"
+}
+
+// Tally is the summary of a count. The poll's Result has the details.
+type Tally struct {
+	Passed bool      `json:"passed"`
+	Text   string    `json:"text"`
+	Short  string    `json:"short"` // text that lists the thresholds that were not met
+	At     time.Time `json:"at"`    // time of the count
+	// All, Cast and Agreed count the voters on the roll, the ballots, and those in favour.
+	All    int64 `json:"all,omitempty"`
+	Cast   int64 `json:"cast,omitempty"`
+	Agreed int64 `json:"agreed,omitempty"`
+	// LacksQuorum is true if too few took part. It is false in histories that earlier releases recorded.
+	LacksQuorum bool `json:"lacks_quorum,omitempty"`
+	// Notice is the result as the paragraphs of a notice. It is empty in histories that earlier releases recorded.
+	Notice string `json:"notice,omitempty"`
+	// Choices has the sum of each choice, as text. Only histories of earlier releases have it, in place of Notice.
+	Choices string `json:"choices,omitempty"`
+	// Marks says how many ballots were entered after the close or set aside; empty: none.
+	Marks string `json:"marks,omitempty"`
+	// Why is the reason if there is no count: what people must fix first.
+	Why string `json:"why,omitempty"`
 }

@@ -26,8 +26,8 @@ func hasUpheldObjection(ctx context.Context, r Reader, number string) (bool, err
 	return slices.ContainsFunc(objections, func(o Objection) bool { return o.Upheld }), err
 }
 
-// checkResultUncontested refuses unless every objection to the result is answered and none is upheld.
-func checkResultUncontested(ctx context.Context, r Reader, number string) error {
+// CheckResultUncontested refuses unless every objection to the result is answered and none is upheld.
+func CheckResultUncontested(ctx context.Context, r Reader, number string) error {
 	upheld, err := hasUpheldObjection(ctx, r, number)
 	if upheld {
 		return refuse(procedure.Conflict, CodeUpheld,
@@ -36,8 +36,8 @@ func checkResultUncontested(ctx context.Context, r Reader, number string) error 
 	return err
 }
 
-// checkObjectionUpheld refuses unless every objection to the result is answered and at least one is upheld.
-func checkObjectionUpheld(ctx context.Context, r Reader, number string) error {
+// CheckObjectionUpheld refuses unless every objection to the result is answered and at least one is upheld.
+func CheckObjectionUpheld(ctx context.Context, r Reader, number string) error {
 	upheld, err := hasUpheldObjection(ctx, r, number)
 	if err == nil && !upheld {
 		return refuse(procedure.Conflict, CodeNotUpheld,
@@ -46,25 +46,5 @@ func checkObjectionUpheld(ctx context.Context, r Reader, number string) error {
 	return err
 }
 
-// FinishRuledPoll makes a result final that the street has let stand against an upheld objection. A refusal, such as an
-// unanswered objection, is returned in f.Why.
-func (a *Activities) FinishRuledPoll(ctx context.Context, number string) (f Finished, err error) {
-	if err = checkObjectionUpheld(ctx, a.Store, number); err == nil {
-		err = a.Store.FinishPoll(ctx, number)
-	}
-	if err != nil {
-		f.Why, err = splitRefusal(err)
-		return f, err
-	}
-	return a.describeRuledPoll(ctx, number)
-}
-
-// describeRuledPoll returns the result of FinishRuledPoll for a poll that it has made final.
-func (a *Activities) describeRuledPoll(ctx context.Context, number string) (Finished, error) {
-	poll, err := a.Store.Poll(ctx, number)
-	if err != nil {
-		return Finished{}, err
-	}
-	upheld, err := LoadUpheldObjections(ctx, a.Store, number)
-	return Finished{Ruled: poll.DescribeObjections(Review{Upheld: upheld, Ruling: procedure.Keep})}, err
-}
+// DisputeID is the id of the objection that stands for the witness's disagreement with the count.
+const DisputeID = "witness"

@@ -35,7 +35,7 @@ func (s Secret) OfRoll(context.Context, string, string) (Secret, error) { return
 
 // FindCodeSecret returns the secret of the personal codes of a poll whose roll is frozen.
 func FindCodeSecret(ctx context.Context, all Secrets, r Reader, number string) (Secret, error) {
-	v, err := newestRoll(ctx, r, number)
+	v, err := NewestRoll(ctx, r, number)
 	if err != nil {
 		return Secret{}, err
 	}

@@ -21,7 +21,7 @@ type WallLine struct {
 // ReadWallRoll returns the newest version of a roll and its lines in roll order, with names masked for
 // the notice board.
 func ReadWallRoll(ctx context.Context, r Reader, number string) (RollVersion, []WallLine, error) {
-	v, err := newestRoll(ctx, r, number)
+	v, err := NewestRoll(ctx, r, number)
 	if err != nil {
 		return v, nil, err
 	}

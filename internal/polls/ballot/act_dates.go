@@ -1,0 +1,79 @@
+package ballot
+
+import (
+	"cmp"
+	"context"
+
+	"gongzhi/internal/procedure"
+	"gongzhi/rules"
+)
+
+// DatePoll computes the dates of a vote's notice and stores the voting window. It returns the dates with the notice's
+// warning of what the result reveals.
+func (a *Activities) DatePoll(ctx context.Context, r Dating) (Dated, error) {
+	cal, err := a.Calendar(ctx)
+	if err != nil {
+		return Dated{}, err
+	}
+
+	p, err := a.Store.Poll(ctx, r.Number)
+	if err != nil {
+		return Dated{}, err
+	}
+	r.Schedule.Days = cmp.Or(r.Schedule.Days, p.Days)
+	d, _, err := r.Dates(cal)
+	if err != nil {
+		return Dated{}, err
+	}
+
+	if d.Voting != nil {
+		if err := a.Store.AnnouncePoll(ctx, r.Number, d.Notice.Due, d.Voting.Due); err != nil {
+			return Dated{}, err
+		}
+	}
+
+	p, err = a.Store.Poll(ctx, r.Number)
+	return Dated{Dates: d, Disclosure: p.DisclosureInNotice()}, err
+}
+
+// PostponePoll stores and returns the new dates of a postponed vote.
+func (a *Activities) PostponePoll(ctx context.Context, r Postponing) (procedure.Dates, error) {
+	cal, err := a.Calendar(ctx)
+	if err != nil {
+		return procedure.Dates{}, err
+	}
+	d := r.Dates(cal)
+	return d, a.Store.AnnouncePoll(ctx, r.Number, d.Notice.Due, d.Voting.Due)
+}
+
+// QuoratePoll reports whether so many have taken part that the vote could pass. It stores Poll.WeighedPaper.
+func (a *Activities) QuoratePoll(ctx context.Context, number string) (bool, error) {
+	p, err := a.Store.Poll(ctx, number)
+	if err != nil {
+		return false, err
+	}
+	totals, err := a.Store.Totals(ctx, number)
+	if err != nil {
+		return false, err
+	}
+
+	isEnough, err := p.Rule.HasEnoughTurnout(totals, rules.Weight{})
+	if err != nil || !p.CountsReceivedPaper {
+		return isEnough, err
+	}
+
+	var weighed int64
+	if !isEnough {
+		received, err := a.Store.ReceivedPaper(ctx, p)
+		if err != nil {
+			return false, err
+		}
+		if isEnough, err = p.Rule.HasEnoughTurnout(totals, received.Least); err != nil {
+			return false, err
+		}
+		if isEnough {
+			weighed = received.Ballots
+		}
+	}
+	return isEnough, a.Store.SetWeighedPaper(ctx, number, weighed)
+}

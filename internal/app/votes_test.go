@@ -13,6 +13,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	pollactivities "gongzhi/activities/polls"
 	"gongzhi/internal/app/demo"
 	"gongzhi/internal/app/installation/config"
 	"gongzhi/internal/app/maintenance/repair"
@@ -65,7 +66,7 @@ func (noEngine) StartBatch(context.Context, string) error { return context.Cance
 type votes struct {
 	core  *stores.Store
 	store *pollstore.Store
-	acts  *ballot.Activities
+	acts  *pollactivities.Activities
 }
 
 // startVotes starts the modules on a store, without an engine.
@@ -79,7 +80,7 @@ func startVotes(t *testing.T, s *stores.Store, cfg config.Config) (*App, *servic
 	require.NoError(t, a.addServerDeps(t.Context(), c))
 	c.engine, c.signal = noEngine{}, nil
 	require.NoError(t, a.startModules(t.Context(), c, features))
-	return a, c, &votes{s, pollstore.New(s.Core), c.feature(catalog.Polls).Activities[0].(*ballot.Activities)}
+	return a, c, &votes{s, pollstore.New(s.Core), c.feature(catalog.Polls).Activities[0].(*pollactivities.Activities)}
 }
 
 // storeVoteForm stores the filing of votesCase, from which the voters' pages read the organiser's office.
@@ -171,7 +172,7 @@ func TestAVoteOverHTTP(t *testing.T) {
 	require.NoError(t, err)
 	require.Empty(t, frozen.Why)
 	closes := time.Now().Add(time.Hour)
-	require.NoError(t, acts.OpenPoll(ctx, ballot.Window{
+	require.NoError(t, acts.OpenPoll(ctx, pollactivities.Window{
 		Number: number,
 		Opens:  time.Now().Add(-time.Hour),
 		Closes: closes,

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	pollactivities "gongzhi/activities/polls"
 	"gongzhi/internal/polls"
 	"gongzhi/internal/polls/ballot"
 	"gongzhi/internal/polls/consent"
@@ -49,7 +50,7 @@ func TestAClerkDoesNotReadWhyTheWitnessDisagrees(t *testing.T) {
 	command.Opinion = reason
 	w.RecordCommand(command, procedure.TaskAnswered, answer)
 
-	dispute := ballot.Dispute{Number: servertest.PollNumber, By: "示例-监票", At: servertest.Monday}
+	dispute := pollactivities.Dispute{Number: servertest.PollNumber, By: "示例-监票", At: servertest.Monday}
 	require.NoError(t, w.Activities.DisputePoll(t.Context(), dispute))
 	street := procedure.Holder{Unit: "XW-01", Role: procedure.StreetOffice}
 	w.OpenTask(servertest.PollNumber, procedure.Opened{Stage: consent.Ruling.Name, Round: 1, Holder: street})

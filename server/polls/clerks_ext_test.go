@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	pollactivities "gongzhi/activities/polls"
 	"gongzhi/internal/cases/awaited"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/polls/ballot"
@@ -165,7 +166,7 @@ func TestAClerkGetsNoRollOfAnOlderVote(t *testing.T) {
 func TestWitnessFindsBallotsThatAClerkForged(t *testing.T) {
 	t.Parallel()
 	w := withClerk(pollstest.Opened(t))
-	require.NoError(t, w.Activities.ExtendPoll(t.Context(), ballot.Window{
+	require.NoError(t, w.Activities.ExtendPoll(t.Context(), pollactivities.Window{
 		Number: servertest.PollNumber,
 		N:      1,
 		Closes: servertest.Monday.AddDate(0, 0, 3),

@@ -8,10 +8,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	pollactivities "gongzhi/activities/polls"
 	"gongzhi/calendar"
 	"gongzhi/internal/cases/awaited"
 	"gongzhi/internal/notify"
-	"gongzhi/internal/polls/ballot"
 	"gongzhi/internal/polls/consent"
 	"gongzhi/internal/polls/pollstest"
 	"gongzhi/internal/procedure"
@@ -24,7 +24,11 @@ func openForFiveDays(t *testing.T) *pollstest.Voting {
 	w := pollstest.Preparing(t)
 	w.Freeze()
 	first := calendar.DateOf(servertest.Monday)
-	window := ballot.Window{Number: servertest.PollNumber, Opens: first.Start(), Closes: first.AddDays(5).Start()}
+	window := pollactivities.Window{
+		Number: servertest.PollNumber,
+		Opens:  first.Start(),
+		Closes: first.AddDays(5).Start(),
+	}
 	require.NoError(t, w.Activities.OpenPoll(t.Context(), window))
 	return w
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	pollactivities "gongzhi/activities/polls"
 	"gongzhi/calendar"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/polls/ballot"
@@ -41,7 +42,7 @@ func (o *outbox) QueueMessages(_ context.Context, list []notify.Message) error {
 func endVoting(w *pollstest.Voting) {
 	w.T.Helper()
 	w.Later(24 * time.Hour)
-	entering, err := w.Activities.EndVoting(w.T.Context(), ballot.Ending{
+	entering, err := w.Activities.EndVoting(w.T.Context(), pollactivities.Ending{
 		Number:    servertest.PollNumber,
 		Days:      3,
 		LateEntry: true,
@@ -241,7 +242,7 @@ func TestOrganiserHearsOfTurnout(t *testing.T) {
 	w.Freeze()
 
 	opens := calendar.DateOf(servertest.Monday).Start()
-	require.NoError(t, w.Activities.OpenPoll(t.Context(), ballot.Window{
+	require.NoError(t, w.Activities.OpenPoll(t.Context(), pollactivities.Window{
 		Number: servertest.PollNumber,
 		Opens:  opens,
 		Closes: opens.AddDate(0, 0, 20),

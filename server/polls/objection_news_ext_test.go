@@ -8,6 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	pollactivities "gongzhi/activities/polls"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/cases/awaited"
 	"gongzhi/internal/polls/ballot"
@@ -70,7 +71,7 @@ func TestADisputedCountIsReportedAndDoesNotReadAsPassed(t *testing.T) {
 	told := new(outbox)
 	w.API.Messages = told
 
-	dispute := ballot.Dispute{Number: servertest.PollNumber, By: "示例-监票", At: servertest.Monday}
+	dispute := pollactivities.Dispute{Number: servertest.PollNumber, By: "示例-监票", At: servertest.Monday}
 	for range 2 {
 		require.NoError(t, w.Activities.DisputePoll(t.Context(), dispute))
 	}

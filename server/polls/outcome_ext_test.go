@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"golang.org/x/text/width"
 
+	pollactivities "gongzhi/activities/polls"
 	"gongzhi/internal/polls/ballot"
 	"gongzhi/internal/polls/consent"
 	"gongzhi/internal/polls/pollstest"
@@ -140,7 +141,7 @@ func TestThePapersNameAnUpheldObjectionAndTheRuling(t *testing.T) {
 	requireEverywhere(stands)
 
 	call := record.PastCall{Activity: "FinishRuledPoll", Args: []any{servertest.PollNumber}}
-	past, err := ballot.PastActivityResults(w.Activities)(t.Context(), call)
+	past, err := pollactivities.PastActivityResults(w.Activities)(t.Context(), call)
 	require.NoError(t, err)
 	require.Equal(t, finished, past[0])
 }

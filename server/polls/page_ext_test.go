@@ -10,6 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	pollactivities "gongzhi/activities/polls"
 	"gongzhi/calendar"
 	"gongzhi/internal/polls/ballot"
 	"gongzhi/internal/polls/pollstest"
@@ -162,7 +163,7 @@ func TestNoticeSaysWhatFollows(t *testing.T) {
 		terms.Rule.Conditions = []string{"被占用专有部分的业主书面同意"}
 	})
 	w.Freeze()
-	require.NoError(t, w.Activities.OpenPoll(t.Context(), ballot.Window{
+	require.NoError(t, w.Activities.OpenPoll(t.Context(), pollactivities.Window{
 		Number: servertest.PollNumber,
 		Opens:  servertest.Monday,
 		Closes: calendar.DateOf(servertest.Monday).AddDays(1).End(),

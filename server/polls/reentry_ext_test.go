@@ -9,6 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	pollactivities "gongzhi/activities/polls"
 	"gongzhi/internal/polls/ballot"
 	"gongzhi/internal/polls/pollstest"
 	"gongzhi/server/polls"
@@ -104,7 +105,7 @@ func TestReentryAfterTheCloseKeepsReceiptsValid(t *testing.T) {
 	w := pollstest.Opened(t)
 	web := w.Votes("0001", ballot.Yes)
 	w.Later(25 * time.Hour)
-	ending := ballot.Ending{Number: servertest.PollNumber, Days: 3, LateEntry: true}
+	ending := pollactivities.Ending{Number: servertest.PollNumber, Days: 3, LateEntry: true}
 	_, err := w.Activities.EndVoting(t.Context(), ending)
 	require.NoError(t, err)
 

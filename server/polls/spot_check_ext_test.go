@@ -8,6 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	pollactivities "gongzhi/activities/polls"
 	"gongzhi/internal/polls"
 	"gongzhi/internal/polls/ballot"
 	"gongzhi/internal/polls/pollstest"
@@ -29,7 +30,7 @@ func recordCall(w *pollstest.Voting, by, no, answer string) *httptest.ResponseRe
 func TestWitnessFindsForgedBallots(t *testing.T) {
 	t.Parallel()
 	w := pollstest.Opened(t)
-	require.NoError(t, w.Activities.ExtendPoll(t.Context(), ballot.Window{
+	require.NoError(t, w.Activities.ExtendPoll(t.Context(), pollactivities.Window{
 		Number: servertest.PollNumber,
 		N:      1,
 		Closes: servertest.Monday.AddDate(0, 0, 3),

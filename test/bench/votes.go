@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"time"
 
+	pollactivities "gongzhi/activities/polls"
 	"gongzhi/internal/admissions/refusal"
 	"gongzhi/internal/app/demo"
 	"gongzhi/internal/polls/ballot"
@@ -127,9 +128,9 @@ func pollSecret(ctx context.Context, s *stores.Store, number string) (ballot.Sec
 }
 
 // acts returns the activities of a vote. Time is real until the close, which comes when the bench wants it.
-func acts(s *stores.Store, secret ballot.Secret, l *laps) *ballot.Activities {
+func acts(s *stores.Store, secret ballot.Secret, l *laps) *pollactivities.Activities {
 	checkpointer := &ballot.Checkpointer{Store: pollstore.New(s.Core), Secret: secret, Now: time.Now}
-	return &ballot.Activities{
+	return &pollactivities.Activities{
 		Store:  pollstore.New(s.Core),
 		Secret: secret,
 		Clock:  same,
@@ -195,7 +196,7 @@ func openPollWith(ctx context.Context, s *stores.Store, secret ballot.Secret, nu
 	}
 	l.lap("freeze")
 	now := time.Now()
-	return a.OpenPoll(ctx, ballot.Window{Number: number, Opens: now.Add(-time.Hour), Closes: now.Add(window)})
+	return a.OpenPoll(ctx, pollactivities.Window{Number: number, Opens: now.Add(-time.Hour), Closes: now.Add(window)})
 }
 
 func addRoll(ctx context.Context, s *stores.Store, number string, n int) error {

@@ -10,6 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	pollactivities "gongzhi/activities/polls"
 	"gongzhi/internal/elections"
 	"gongzhi/internal/elections/electionstest"
 	"gongzhi/internal/elections/electorate"
@@ -87,7 +88,7 @@ func saveRolls(t *testing.T, bundle bundle) {
 	o.Answered = &answered
 	o.By = "示例-李四"
 	require.NoError(t, bundle.AnswerObjection(ctx, voteOf, o))
-	frozen, err := (&ballot.Activities{Store: bundle, Secret: ballot.Secret{1}}).FreezeRoll(ctx, voteOf)
+	frozen, err := (&pollactivities.Activities{Store: bundle, Secret: ballot.Secret{1}}).FreezeRoll(ctx, voteOf)
 	require.NoError(t, err)
 	require.Empty(t, frozen.Why)
 	require.NoError(t, bundle.OpenPoll(ctx, voteOf, storetest.Now, storetest.Now.AddDate(0, 0, 9)))

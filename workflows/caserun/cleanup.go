@@ -2,7 +2,7 @@ package caserun
 
 import (
 	"gongzhi/activities"
-	"gongzhi/internal/polls/ballot"
+	pollactivities "gongzhi/activities/polls"
 	"gongzhi/internal/procedure"
 )
 
@@ -33,7 +33,7 @@ func (c cleaner) PublishList(why string, changes []procedure.ListChange) {
 
 // VoidPoll voids the case's poll, unless its result is final.
 func (c cleaner) VoidPoll() {
-	var polls *ballot.Activities // it only names the activity
+	var polls *pollactivities.Activities // it only names the activity
 	c.Write("表决作废", polls.VoidPoll, nil, c.filing.Case)
 }
 

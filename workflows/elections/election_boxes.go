@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	electionactivities "gongzhi/activities/elections"
 	"gongzhi/calendar"
 	"gongzhi/internal/elections"
 	"gongzhi/internal/elections/count"
@@ -62,7 +63,7 @@ func (b *boxState) applyDecision(c caserun.Case) {
 		}
 	}
 
-	c.Write("执行对投票站的决定", countActivities.DecideStations, nil, count.Deciding{
+	c.Write("执行对投票站的决定", countActivities.DecideStations, nil, electionactivities.Deciding{
 		Number:   c.Filing().Case,
 		N:        b.ballot.N,
 		Decision: d.Decision,

@@ -6,7 +6,7 @@ import (
 
 	"go.temporal.io/sdk/workflow"
 
-	"gongzhi/internal/elections/count"
+	electionactivities "gongzhi/activities/elections"
 	"gongzhi/internal/elections/programme"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/slicex"
@@ -18,7 +18,7 @@ import (
 // election is a child case.
 
 // summaryActivities names the activity of a programme by method; its value is never used.
-var summaryActivities *count.Summaries
+var summaryActivities *electionactivities.Summaries
 
 // ElectionProgramme is the workflow that opens the elections of each community of a street, that of the Party
 // organisation first, and waits until all have ended.
@@ -46,14 +46,14 @@ func ElectionProgramme(ctx workflow.Context, filing procedure.Filing) (procedure
 // once it has been repeated.
 func summarizeElections(c caserun.Case, facts programme.Facts, opened []*procedure.Child) string {
 	numbers := slicex.Map(opened, func(child *procedure.Child) string { return child.Case })
-	var annulled []count.Annulled
+	var annulled []electionactivities.Annulled
 	if c.UsesNewPath(gate.SummaryAppliesAnnulments) {
 		c.Write("核对选举无效的认定", summaryActivities.AnnulledElections, &annulled, numbers)
 	}
 
 	held, repeated := map[procedure.Kind]int{}, 0
 	for _, child := range opened {
-		at := slices.IndexFunc(annulled, func(a count.Annulled) bool { return a.Case == child.Case })
+		at := slices.IndexFunc(annulled, func(a electionactivities.Annulled) bool { return a.Case == child.Case })
 		switch {
 		case at >= 0 && annulled[at].Repeated:
 			repeated++

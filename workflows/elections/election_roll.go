@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"time"
 
+	electionactivities "gongzhi/activities/elections"
 	"gongzhi/calendar"
 	"gongzhi/internal/elections/election"
 	"gongzhi/internal/elections/electorate"
@@ -16,7 +17,7 @@ import (
 // to it answered.
 
 // electorateActivities names the activities of a voters' roll by method; its value is never used.
-var electorateActivities *electorate.Rolls
+var electorateActivities *electionactivities.Rolls
 
 // registerVoters waits until the registration of voters has ended, and then calls publishRoll.
 func (c electionCase) registerVoters() {
@@ -197,7 +198,7 @@ func (c electionCase) isRollCorrected() bool {
 
 // isRollCorrectedSince is isRollCorrected for the roll as it was at a time, with so many voters.
 func (c electionCase) isRollCorrectedSince(at time.Time, voters int64) bool {
-	var changes electorate.Changes
+	var changes electionactivities.Changes
 	c.Read("核对名单的更正", electorateActivities.ElectorateChanges, &changes, c.Filing().Case, at, voters)
 	c.facts.OnRoll = changes.Voters
 	return changes.Corrected

@@ -5,11 +5,10 @@ import (
 
 	"go.temporal.io/sdk/workflow"
 
+	electionactivities "gongzhi/activities/elections"
 	"gongzhi/calendar"
 	"gongzhi/internal/elections/committee"
-	"gongzhi/internal/elections/count"
 	"gongzhi/internal/elections/election"
-	"gongzhi/internal/elections/postponement"
 	"gongzhi/internal/elections/ruling"
 	"gongzhi/internal/procedure"
 	"gongzhi/workflows/caserun"
@@ -20,10 +19,10 @@ import (
 // void, and postponing it.
 
 // postponementActivities names the activity of a postponement by method; its value is never used.
-var postponementActivities *postponement.Postponements
+var postponementActivities *electionactivities.Postponements
 
 // complaintActivities names the activity of a complaint by method; its value is never used.
-var complaintActivities *count.Orders
+var complaintActivities *electionactivities.Orders
 
 // rulingCase is a complaint against an election, or its annulment.
 type rulingCase struct {

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	electionactivities "gongzhi/activities/elections"
 	"gongzhi/internal/elections"
 	"gongzhi/internal/elections/count"
 	"gongzhi/internal/elections/electorate"
@@ -80,8 +81,13 @@ func (f *fakeElectorate) ReadyElectorate(context.Context, string, electorate.Pla
 	return procedure.BlockReason{}, nil
 }
 
-func (f *fakeElectorate) ElectorateChanges(context.Context, string, time.Time, int64) (electorate.Changes, error) {
-	return electorate.Changes{}, nil
+func (f *fakeElectorate) ElectorateChanges(
+	context.Context,
+	string,
+	time.Time,
+	int64,
+) (electionactivities.Changes, error) {
+	return electionactivities.Changes{}, nil
 }
 
 func (f *fakeElectorate) IsElectorateUnchallenged(
@@ -112,7 +118,7 @@ func (f *fakeCount) Clone() wt.Fake {
 	return &clone
 }
 
-func (f *fakeCount) DecideStations(context.Context, count.Deciding) error { return nil }
+func (f *fakeCount) DecideStations(context.Context, electionactivities.Deciding) error { return nil }
 
 func (f *fakeCount) CancelBallot(context.Context, string, int) (bool, error) { return true, nil }
 
@@ -140,7 +146,7 @@ func (f *fakeCount) MoveElections(context.Context, string, procedure.Actor) ([]s
 }
 
 // AnnulledElections finds none.
-func (f *fakeCount) AnnulledElections(context.Context, []string) ([]count.Annulled, error) {
+func (f *fakeCount) AnnulledElections(context.Context, []string) ([]electionactivities.Annulled, error) {
 	return nil, nil
 }
 

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"time"
 
+	electionactivities "gongzhi/activities/elections"
 	"gongzhi/calendar"
 	"gongzhi/internal/elections/count"
 	"gongzhi/internal/elections/election"
@@ -13,7 +14,7 @@ import (
 )
 
 // countActivities names the activities of a count on paper by method; its value is never used.
-var countActivities *count.Counts
+var countActivities *electionactivities.Counts
 
 // paperVote is the part that elections, by-elections and recalls share. People vote on paper, and each round of voting
 // (a ballot) is counted, confirmed by a witness and announced.

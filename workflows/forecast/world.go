@@ -10,6 +10,7 @@ import (
 	"go.temporal.io/sdk/workflow"
 
 	"gongzhi/activities"
+	pollactivities "gongzhi/activities/polls"
 	"gongzhi/internal/elections/count"
 	"gongzhi/internal/polls/ballot"
 	"gongzhi/internal/procedure"
@@ -132,7 +133,7 @@ func (p *simulation) simulateActivity(name string, args []any) (any, error) {
 			return notice.What == "extended"
 		}) == nil, nil
 	case "EndVoting":
-		return args[0].(ballot.Ending).LateEntry, nil
+		return args[0].(pollactivities.Ending).LateEntry, nil
 	case "HasPaperBallots":
 		return p.isNextTaskDue("count"), nil
 	case "HasResultObjections":

@@ -3,6 +3,7 @@ package polls
 import (
 	"time"
 
+	pollactivities "gongzhi/activities/polls"
 	"gongzhi/internal/polls/ballot"
 	"gongzhi/internal/polls/consent"
 	"gongzhi/internal/procedure"
@@ -13,7 +14,7 @@ import (
 // keeps the case in step with it.
 
 // pollActivities names the activities of a vote by method; its value is never used.
-var pollActivities *ballot.Activities
+var pollActivities *pollactivities.Activities
 
 // preparePoll registers the case's poll, and has the case follow it: new versions of its roll, paper ballots that wait
 // for their second entry, and corrections of its terms. The poll is void if the case ends early.
@@ -64,7 +65,7 @@ func (c consentCase) pollTerms() ballot.Terms {
 func requirePollReady(shown *time.Time) caserun.Option {
 	return caserun.Provided(func(c caserun.Case, stage string, a procedure.Answer) error {
 		option, _ := c.Declared(stage).Option(a)
-		r := ballot.Answering{Number: c.Filing().Case, Stage: stage, Answer: a, Stands: option.Requires}
+		r := pollactivities.Answering{Number: c.Filing().Case, Stage: stage, Answer: a, Stands: option.Requires}
 		if shown != nil {
 			r.Shown = *shown
 		}

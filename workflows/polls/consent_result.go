@@ -1,6 +1,7 @@
 package polls
 
 import (
+	pollactivities "gongzhi/activities/polls"
 	"gongzhi/internal/polls"
 	"gongzhi/internal/polls/ballot"
 	"gongzhi/internal/polls/consent"
@@ -75,7 +76,7 @@ func (c consentCase) askWitness(t ballot.Tally) procedure.Answer {
 	var by procedure.Actor
 	answer := c.Decide(consent.Witnessing, caserun.About(t.Marks), caserun.AnsweredBy(&by))
 	if answer == polls.Dispute {
-		dispute := ballot.Dispute{Number: c.Filing().Case, By: by.Title(), At: c.Now()}
+		dispute := pollactivities.Dispute{Number: c.Filing().Case, By: by.Title(), At: c.Now()}
 		c.Write("登记监票人的异议", pollActivities.DisputePoll, nil, dispute)
 	}
 	return answer
@@ -133,7 +134,7 @@ func (c consentCase) finalizeResult(ready caserun.Option) procedure.Answer {
 		if answer != procedure.Submit {
 			return answer
 		}
-		var f ballot.Finished
+		var f pollactivities.Finished
 		c.Write("确认结果", pollActivities.FinishPoll, &f, c.Filing().Case)
 		if why = f.Why; why == "" {
 			return answer

@@ -3,8 +3,8 @@ package polls
 import (
 	"fmt"
 
+	pollactivities "gongzhi/activities/polls"
 	"gongzhi/calendar"
-	"gongzhi/internal/polls/ballot"
 	"gongzhi/internal/polls/consent"
 	"gongzhi/internal/procedure"
 	"gongzhi/workflows/caserun"
@@ -38,7 +38,7 @@ func (c consentCase) publishRoll() *caserun.Clock {
 // freezeRoll freezes the roll, publishes a notice of that and returns "". If the roll cannot be frozen yet, it
 // returns the reason.
 func (c consentCase) freezeRoll() string {
-	var f ballot.Frozen
+	var f pollactivities.Frozen
 	c.Write("确定清册", pollActivities.FreezeRoll, &f, c.Filing().Case)
 	if c.IsOver() || f.Why != "" {
 		return f.Why

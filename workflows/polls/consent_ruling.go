@@ -1,8 +1,8 @@
 package polls
 
 import (
+	pollactivities "gongzhi/activities/polls"
 	"gongzhi/internal/polls"
-	"gongzhi/internal/polls/ballot"
 	"gongzhi/internal/polls/consent"
 	"gongzhi/internal/procedure"
 	"gongzhi/workflows/caserun"
@@ -17,7 +17,7 @@ func (c consentCase) askForRuling() (_ procedure.Answer, ruled string) {
 	var by procedure.Actor
 	for why := ""; ; {
 		answer := c.Decide(consent.Ruling, caserun.About(why), caserun.AnsweredBy(&by), requirePollReady(nil))
-		var finished ballot.Finished
+		var finished pollactivities.Finished
 		switch answer {
 		case procedure.Keep:
 			c.Write("确认结果", pollActivities.FinishRuledPoll, &finished, c.Filing().Case)

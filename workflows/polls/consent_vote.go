@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"time"
 
+	pollactivities "gongzhi/activities/polls"
 	"gongzhi/calendar"
 	"gongzhi/internal/polls/ballot"
 	"gongzhi/internal/polls/consent"
@@ -101,7 +102,7 @@ func (c consentCase) holdVote(v voteOptions) (entering bool) {
 
 	clock.Fix()
 	number := c.Filing().Case
-	c.Write("开始表决", pollActivities.OpenPoll, nil, ballot.Window{
+	c.Write("开始表决", pollActivities.OpenPoll, nil, pollactivities.Window{
 		Number: number,
 		Opens:  opens,
 		Closes: clock.Deadline().Due,
@@ -130,7 +131,7 @@ func (c consentCase) holdVote(v voteOptions) (entering bool) {
 		return c.closeWithoutEntry()
 	}
 
-	c.Write("截止表决", pollActivities.EndVoting, &entering, ballot.Ending{
+	c.Write("截止表决", pollActivities.EndVoting, &entering, pollactivities.Ending{
 		Number:    number,
 		Days:      v.entryDays,
 		LateEntry: v.lateEntry,
@@ -211,7 +212,12 @@ func (c consentCase) extendVote(clock *caserun.Clock, closes time.Time, v voteOp
 // extendPoll has a poll that closes at the given moment take ballots for v.extension more days, and returns their end.
 func (c consentCase) extendPoll(closes time.Time, v voteOptions) calendar.Deadline {
 	end := c.DeadlineFrom(procedure.LastMoment(closes), "延长表决期", calendar.Period{N: v.extension, Unit: calendar.Day})
-	c.Write("延长表决期", pollActivities.ExtendPoll, nil, ballot.Window{Number: c.Filing().Case, N: 1, Closes: end.Due})
+	c.Write(
+		"延长表决期",
+		pollActivities.ExtendPoll,
+		nil,
+		pollactivities.Window{Number: c.Filing().Case, N: 1, Closes: end.Due},
+	)
 	return end
 }
 

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	pollactivities "gongzhi/activities/polls"
 	"gongzhi/calendar"
 	"gongzhi/internal/polls/ballot"
 	"gongzhi/internal/procedure"
@@ -42,7 +43,7 @@ func (p *fakePoll) PreparePoll(_ context.Context, t ballot.Terms) error {
 	return p.tell("prepare")
 }
 
-func (p *fakePoll) ReadyPoll(_ context.Context, r ballot.Answering) (procedure.BlockReason, error) {
+func (p *fakePoll) ReadyPoll(_ context.Context, r pollactivities.Answering) (procedure.BlockReason, error) {
 	if r.Stands == procedure.OnShownRoll && r.Shown.IsZero() {
 		return procedure.BlockReason{}, errors.New("nobody says since when the roll is on display")
 	}
@@ -79,8 +80,8 @@ func (p *fakePoll) PostponePoll(_ context.Context, r ballot.Postponing) (procedu
 	return d, p.tell("postpone")
 }
 
-func (p *fakePoll) FreezeRoll(context.Context, string) (ballot.Frozen, error) {
-	return ballot.Frozen{
+func (p *fakePoll) FreezeRoll(context.Context, string) (pollactivities.Frozen, error) {
+	return pollactivities.Frozen{
 		Version:     1,
 		Fingerprint: "5f1e",
 		Voters:      87,
@@ -88,7 +89,7 @@ func (p *fakePoll) FreezeRoll(context.Context, string) (ballot.Frozen, error) {
 	}, p.tell("freeze")
 }
 
-func (p *fakePoll) OpenPoll(_ context.Context, w ballot.Window) error {
+func (p *fakePoll) OpenPoll(_ context.Context, w pollactivities.Window) error {
 	p.window = [2]time.Time{w.Opens, w.Closes}
 	return p.tell("open")
 }
@@ -98,14 +99,14 @@ func (p *fakePoll) QuoratePoll(context.Context, string) (bool, error) {
 	return p.few < 0, nil
 }
 
-func (p *fakePoll) ExtendPoll(_ context.Context, w ballot.Window) error {
+func (p *fakePoll) ExtendPoll(_ context.Context, w pollactivities.Window) error {
 	p.window[1] = w.Closes
 	return p.tell("extend")
 }
 
 func (p *fakePoll) ClosePoll(context.Context, string) error { return p.tell("close") }
 
-func (p *fakePoll) EndVoting(_ context.Context, e ballot.Ending) (bool, error) {
+func (p *fakePoll) EndVoting(_ context.Context, e pollactivities.Ending) (bool, error) {
 	return e.LateEntry, p.tell("close")
 }
 
@@ -120,8 +121,8 @@ func (p *fakePoll) CountPoll(context.Context, string) (ballot.Tally, error) {
 	return t, p.tell("count")
 }
 
-func (p *fakePoll) FinishPoll(context.Context, string) (ballot.Finished, error) {
-	return ballot.Finished{}, p.tell("finish")
+func (p *fakePoll) FinishPoll(context.Context, string) (pollactivities.Finished, error) {
+	return pollactivities.Finished{}, p.tell("finish")
 }
 
 func (p *fakePoll) VoidPoll(context.Context, string) error { return p.tell("void") }
@@ -133,13 +134,15 @@ func (p *fakePoll) Clone() wt.Fake {
 	return &clone
 }
 
-func (p *fakePoll) FinishRuledPoll(context.Context, string) (ballot.Finished, error) {
-	return ballot.Finished{}, p.tell("finish as ruled")
+func (p *fakePoll) FinishRuledPoll(context.Context, string) (pollactivities.Finished, error) {
+	return pollactivities.Finished{}, p.tell("finish as ruled")
 }
 
 func (*fakePoll) CorrectPoll(context.Context, ballot.Terms) error { return nil }
 
-func (p *fakePoll) DisputePoll(context.Context, ballot.Dispute) error { return p.tell("dispute") }
+func (p *fakePoll) DisputePoll(context.Context, pollactivities.Dispute) error {
+	return p.tell("dispute")
+}
 
 func (p *fakePoll) HasPaperBallots(context.Context, string) (bool, error) { return p.paper, nil }
 

@@ -6,12 +6,12 @@ import (
 	"context"
 	"log/slog"
 
+	electionactivities "gongzhi/activities/elections"
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/clock"
 	"gongzhi/internal/elections"
 	"gongzhi/internal/elections/complaints"
-	"gongzhi/internal/elections/count"
 	"gongzhi/internal/elections/electorate"
 	electionstore "gongzhi/internal/elections/store"
 	"gongzhi/internal/notify"
@@ -70,7 +70,7 @@ func New(d Deps) (module.Module, Reads) {
 		rolls,
 		newPostponementActivities(d),
 		newOrderActivities(d),
-		&count.Summaries{Cases: d.Filed, Rulings: s.Rulings},
+		&electionactivities.Summaries{Cases: d.Filed, Rulings: s.Rulings},
 	}
 
 	m.PastActivityResults = pastActivityResults(counts, rolls)
@@ -79,8 +79,8 @@ func New(d Deps) (module.Module, Reads) {
 	return m, Reads{s.Reader, d.Hooks}
 }
 
-func newRollActivities(d Deps, s *electionstore.Store) *electorate.Rolls {
-	return &electorate.Rolls{
+func newRollActivities(d Deps, s *electionstore.Store) *electionactivities.Rolls {
+	return &electionactivities.Rolls{
 		Store: s,
 		CountVoters: func(ctx context.Context, number string, imported int64) (int64, error) {
 			filed, err := d.Filed.Filed(ctx, number)
@@ -92,8 +92,8 @@ func newRollActivities(d Deps, s *electionstore.Store) *electorate.Rolls {
 	}
 }
 
-func newCountActivities(d Deps, s *electionstore.Store) *count.Counts {
-	return &count.Counts{
+func newCountActivities(d Deps, s *electionstore.Store) *electionactivities.Counts {
+	return &electionactivities.Counts{
 		Store:  s,
 		Filed:  d.Filed.Filed,
 		Events: d.Filed,

@@ -4,8 +4,7 @@ import (
 	"context"
 	"time"
 
-	"gongzhi/internal/elections/count"
-	"gongzhi/internal/elections/electorate"
+	electionactivities "gongzhi/activities/elections"
 	"gongzhi/internal/record"
 )
 
@@ -14,14 +13,14 @@ import (
 
 // pastActivityResults returns the function that lists what an activity of elections may have returned in a past call.
 func pastActivityResults(
-	counts *count.Counts, rolls *electorate.Rolls,
+	counts *electionactivities.Counts, rolls *electionactivities.Rolls,
 ) func(context.Context, record.PastCall) ([]any, error) {
 	return func(ctx context.Context, call record.PastCall) ([]any, error) {
 		switch call.Activity {
 		case "CountBallot":
-			return count.PastCountResults(ctx, *counts, call)
+			return electionactivities.PastCountResults(ctx, *counts, call)
 		case "CountMembers":
-			return count.PastMemberCounts(ctx, counts, call)
+			return electionactivities.PastMemberCounts(ctx, counts, call)
 		case "CancelBallot", "RestoreLaterBallots", "IsChairAwaited":
 			return []any{true, false}, nil
 		case "MoveElections":
@@ -29,7 +28,7 @@ func pastActivityResults(
 		case "ElectorateChanges":
 			today, err := rolls.ElectorateChanges(ctx, call.Args[0].(string), call.Args[1].(time.Time),
 				call.Args[2].(int64))
-			return []any{today, electorate.Changes{Voters: today.Voters, Corrected: !today.Corrected}}, err
+			return []any{today, electionactivities.Changes{Voters: today.Voters, Corrected: !today.Corrected}}, err
 		}
 		return nil, nil
 	}

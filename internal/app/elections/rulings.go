@@ -4,11 +4,10 @@ import (
 	"context"
 	"encoding/json"
 
+	electionactivities "gongzhi/activities/elections"
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/elections"
-	"gongzhi/internal/elections/count"
-	"gongzhi/internal/elections/postponement"
 	"gongzhi/internal/procedure"
 )
 
@@ -17,8 +16,8 @@ import (
 
 // newPostponementActivities returns the activities of a postponement, which move election days by
 // amending the elections.
-func newPostponementActivities(d Deps) *postponement.Postponements {
-	return &postponement.Postponements{
+func newPostponementActivities(d Deps) *electionactivities.Postponements {
+	return &electionactivities.Postponements{
 		Filed: d.Filed.Filed,
 		Hooks: d.Hooks[elections.Postponement],
 		Amend: func(ctx context.Context, key string, by procedure.Actor, m elections.Move) (string, error) {
@@ -39,7 +38,7 @@ func newPostponementActivities(d Deps) *postponement.Postponements {
 }
 
 // newOrderActivities returns the activity of a complaint, which reopens a ballot by correcting its election.
-func newOrderActivities(d Deps) *count.Orders {
+func newOrderActivities(d Deps) *electionactivities.Orders {
 	reopen := func(
 		ctx context.Context, key string, by procedure.Actor, number string, ballot int, reason string,
 	) error {
@@ -53,7 +52,7 @@ func newOrderActivities(d Deps) *count.Orders {
 		})
 		return err
 	}
-	return &count.Orders{Cases: d.Filed, Reopen: reopen}
+	return &electionactivities.Orders{Cases: d.Filed, Reopen: reopen}
 }
 
 // TermEnds returns the last day of the term of a community's committee, or zero if it is unknown.

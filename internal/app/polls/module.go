@@ -7,6 +7,7 @@ import (
 	"log/slog"
 	"time"
 
+	pollactivities "gongzhi/activities/polls"
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
@@ -59,7 +60,7 @@ func New(deps Deps) (module.Module, polls.Votes) {
 		checkpointer.Copies = copies(deps.CheckpointDirs)
 	}
 
-	acts := &ballot.Activities{
+	acts := &pollactivities.Activities{
 		Store:    store,
 		Secret:   secret,
 		Clock:    deps.CaseTime,
@@ -94,7 +95,7 @@ func New(deps Deps) (module.Module, polls.Votes) {
 	acts.ReportDispute = handlers.ReportDispute
 
 	m := handlers.Module()
-	m.Activities, m.PastActivityResults = []any{acts}, ballot.PastActivityResults(acts)
+	m.Activities, m.PastActivityResults = []any{acts}, pollactivities.PastActivityResults(acts)
 	m.Detectors = []ops.Detector{ops.LostDetector{Votes: store.Reader}}
 	m.Abandon, m.Close = acts.VoidPoll, box.Wait
 
@@ -145,7 +146,7 @@ func (s secrets) OfRoll(ctx context.Context, number, fingerprint string) (ballot
 
 // voidAbandoned voids the polls that are open although their case has ended. Data of earlier releases
 // can have such polls.
-func voidAbandoned(ctx context.Context, cases *stores.Store, acts *ballot.Activities) error {
+func voidAbandoned(ctx context.Context, cases *stores.Store, acts *pollactivities.Activities) error {
 	numbers, err := acts.Store.OpenPolls(ctx)
 	if err != nil {
 		return err

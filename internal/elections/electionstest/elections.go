@@ -12,6 +12,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	electionactivities "gongzhi/activities/elections"
 	"gongzhi/calendar"
 	"gongzhi/internal/elections"
 	"gongzhi/internal/elections/byelection"
@@ -152,13 +153,13 @@ func Files(v *servertest.World, t *testing.T, kind procedure.Kind, prefix string
 
 // Tallying returns the activities and the input with which the workflow would open and count the first
 // ballot.
-func Tallying(v *servertest.World, t *testing.T) (*count.Counts, count.Opening) {
+func Tallying(v *servertest.World, t *testing.T) (*electionactivities.Counts, count.Opening) {
 	filing, err := v.Store.CaseFiling(t.Context(), ElectionNumber)
 	require.NoError(t, err)
 	pack, err := rules.Load(election.PackID)
 	require.NoError(t, err)
 
-	acts := &count.Counts{
+	acts := &electionactivities.Counts{
 		Store: Store(v),
 		Now:   v.App.Clock.Now,
 		Filed: func(_ context.Context, number string) (*procedure.Filed, error) {

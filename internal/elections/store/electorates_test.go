@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"golang.org/x/sync/errgroup"
 
+	electionactivities "gongzhi/activities/elections"
 	"gongzhi/internal/elections"
 	"gongzhi/internal/elections/electionstest"
 	"gongzhi/internal/elections/electorate"
@@ -258,7 +259,7 @@ func testParticulars(t *testing.T, b bundle) {
 	require.Equal(t, []electorate.Pick{{Name: "家乙"}}, found[0].Exact)
 
 	const repeat = "XW-XJ-2026-002"
-	copying := electorate.Rolls{Store: b}
+	copying := electionactivities.Rolls{Store: b}
 	require.NoError(t, copying.CopyElectorate(ctx, number, repeat, electorate.Place{}, "", storetest.Now))
 	bearers, err := b.Bearers(ctx, repeat, names[:2])
 	require.NoError(t, err)

@@ -14,6 +14,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	pollactivities "gongzhi/activities/polls"
 	"gongzhi/internal/polls/ballot"
 	"gongzhi/internal/procedure"
 	"gongzhi/rules"
@@ -104,8 +105,12 @@ func (k *kept) SaveResult(_ context.Context, _ string, r ballot.Result) error {
 func (k *kept) VoidPoll(context.Context, string) error   { k.voided = true; return nil }
 func (k *kept) FinishPoll(context.Context, string) error { k.finished = true; return nil }
 
-func conduct(k *kept) *ballot.Activities {
-	return &ballot.Activities{Secret: ballot.Secret{}, Store: k, Now: func() time.Time { return time.Unix(0, 0).UTC() }}
+func conduct(k *kept) *pollactivities.Activities {
+	return &pollactivities.Activities{
+		Secret: ballot.Secret{},
+		Store:  k,
+		Now:    func() time.Time { return time.Unix(0, 0).UTC() },
+	}
 }
 
 func households(yes int64) rules.Totals {

@@ -10,6 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	pollactivities "gongzhi/activities/polls"
 	"gongzhi/calendar"
 	"gongzhi/internal/polls"
 	"gongzhi/internal/polls/ballot"
@@ -30,7 +31,7 @@ func Secret() ballot.Secret { return ballot.Secret{1, 2, 3} }
 type Voting struct {
 	*servertest.World
 	Polls      *pollstore.Store
-	Activities *ballot.Activities
+	Activities *pollactivities.Activities
 	API        *pollapi.Handlers
 }
 
@@ -69,7 +70,7 @@ func NewVoting(t *testing.T, change ...func(*servertest.Config)) *Voting {
 	v.Polls = pollstore.New(v.Core)
 	v.API = servertest.FeatureOf[*pollapi.Handlers](v.World)
 
-	v.Activities = &ballot.Activities{
+	v.Activities = &pollactivities.Activities{
 		Store:    v.Polls,
 		Secret:   Secret(),
 		Clock:    v.API.Box.Clock,
@@ -169,7 +170,7 @@ func (v *Voting) Freeze() {
 // Begin opens the window: it began an hour ago, and ends tomorrow at ten.
 func (v *Voting) Begin() {
 	v.T.Helper()
-	require.NoError(v.T, v.Activities.OpenPoll(v.T.Context(), ballot.Window{
+	require.NoError(v.T, v.Activities.OpenPoll(v.T.Context(), pollactivities.Window{
 		Number: servertest.PollNumber,
 		Opens:  servertest.Monday.Add(-time.Hour),
 		Closes: servertest.Monday.AddDate(0, 0, 1),

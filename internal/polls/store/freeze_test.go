@@ -6,6 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	pollactivities "gongzhi/activities/polls"
 	"gongzhi/internal/polls/ballot"
 	"gongzhi/rules"
 )
@@ -31,7 +32,7 @@ func testPollLarge(t *testing.T, b bundle) {
 	require.NoError(t, b.PreparePoll(ctx, terms(poll)))
 	_, err = b.AddRoll(ctx, poll, lines, ballot.RollVersion{Fingerprint: "f", Voters: count.Voters, Total: count.Total})
 	require.NoError(t, err)
-	frozen, err := (&ballot.Activities{Store: b, Secret: secret}).FreezeRoll(ctx, poll)
+	frozen, err := (&pollactivities.Activities{Store: b, Secret: secret}).FreezeRoll(ctx, poll)
 	require.NoError(t, err)
 	require.Empty(t, frozen.Why)
 	require.EqualValues(t, n, frozen.Voters)

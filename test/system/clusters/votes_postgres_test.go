@@ -11,6 +11,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	pollactivities "gongzhi/activities/polls"
 	"gongzhi/internal/app/demo"
 	"gongzhi/internal/polls/ballot"
 	pollstore "gongzhi/internal/polls/store"
@@ -56,7 +57,7 @@ func openBox(t *testing.T, unsafe bool) *box {
 
 	rule, err := rules.FindConsentRule("seed75.of_all")
 	require.NoError(t, err)
-	a := ballot.Activities{Secret: ballot.Secret{}, Store: thisBox.store, Clock: same, Now: time.Now}
+	a := pollactivities.Activities{Secret: ballot.Secret{}, Store: thisBox.store, Clock: same, Now: time.Now}
 	require.NoError(t, a.PreparePoll(ctx, ballot.Terms{
 		Number:    thisBox.number,
 		District:  demo.District,
@@ -82,7 +83,7 @@ func openBox(t *testing.T, unsafe bool) *box {
 	frozen, err := a.FreezeRoll(ctx, thisBox.number)
 	require.NoError(t, err)
 	require.Empty(t, frozen.Why)
-	require.NoError(t, a.OpenPoll(ctx, ballot.Window{
+	require.NoError(t, a.OpenPoll(ctx, pollactivities.Window{
 		Number: thisBox.number,
 		Opens:  time.Now().Add(-time.Hour),
 		Closes: time.Now().Add(time.Hour),

@@ -1,10 +1,11 @@
-package count
+package elections
 
 import (
 	"context"
 	"slices"
 
 	"gongzhi/internal/elections"
+	"gongzhi/internal/elections/count"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 )
@@ -14,15 +15,15 @@ import (
 
 // PastCountResults lists what CountBallot may have returned in a past call, the likeliest first. It writes nothing.
 func PastCountResults(ctx context.Context, a Counts, call record.PastCall) ([]any, error) {
-	o := call.Args[0].(Opening)
+	o := call.Args[0].(count.Opening)
 	a.Store = readOnlyStore{a.Store}
 	ballots, err := a.Store.ElectionBallots(ctx, o.Number)
 	if err != nil {
 		return nil, err
 	}
 
-	var j Judged
-	at := slices.IndexFunc(ballots, func(b Ballot) bool { return b.N == o.N })
+	var j count.Judged
+	at := slices.IndexFunc(ballots, func(b count.Ballot) bool { return b.N == o.N })
 	if at >= 0 && ballots[at].Result != nil {
 		if j, err = a.CountBallot(ctx, o); err != nil {
 			return nil, err
@@ -47,16 +48,16 @@ func PastCountResults(ctx context.Context, a Counts, call record.PastCall) ([]an
 
 	vetted := j
 	short := j
-	failed := Judged{Why: call.Subject()}
+	failed := count.Judged{Why: call.Subject()}
 	vetted.Unvetted, short.TooFewCandidates = 1-min(j.Unvetted, 1), !j.TooFewCandidates
 	return []any{j, failed, vetted, short}, nil
 }
 
 // readOnlyStore is a Store that drops the writes of a count.
-type readOnlyStore struct{ Store }
+type readOnlyStore struct{ count.Store }
 
-func (readOnlyStore) SettleBallot(context.Context, string, int, *Result) error { return nil }
-func (readOnlyStore) ReopenSheets(context.Context, string, int, int) error     { return nil }
+func (readOnlyStore) SettleBallot(context.Context, string, int, *count.Result) error { return nil }
+func (readOnlyStore) ReopenSheets(context.Context, string, int, int) error           { return nil }
 
 // PastMemberCounts lists what a past CountMembers call may have returned: today's count, no members, or
 // a full committee.

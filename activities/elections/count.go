@@ -1,4 +1,4 @@
-package count
+package elections
 
 import (
 	"context"
@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/elections"
+	"gongzhi/internal/elections/count"
 	"gongzhi/internal/procedure"
 	"gongzhi/rules"
 )
@@ -16,7 +17,7 @@ import (
 // Every activity is idempotent. A problem that people must fix is returned as a result (Why), not as an error, which
 // the engine would retry for ever. No name passes through the engine.
 type Counts struct {
-	Store Store
+	Store count.Store
 	// Filed returns a case with its current application.
 	Filed  func(ctx context.Context, number string) (*procedure.Filed, error)
 	Events procedure.EventReader
@@ -31,7 +32,7 @@ type Counts struct {
 
 // OpenBallot builds ballot o.N from the case's current form and stores it, unless it exists, so that its
 // sheets can be entered.
-func (a *Counts) OpenBallot(ctx context.Context, o Opening) error {
+func (a *Counts) OpenBallot(ctx context.Context, o count.Opening) error {
 	ctx = o.AsOf.Context(ctx)
 	ballots, err := a.Store.ElectionBallots(ctx, o.Number)
 	if err != nil {
@@ -45,12 +46,12 @@ func (a *Counts) OpenBallot(ctx context.Context, o Opening) error {
 	if err != nil {
 		return err
 	}
-	b, err := Prepare(ballots, o.Kind, e, stations)
+	b, err := count.Prepare(ballots, o.Kind, e, stations)
 	if err != nil {
 		return fmt.Errorf("%s: %w", o.Number, err)
 	}
 
-	b.Day, b.Unreturned = o.Day, o.Figures[UnreturnedFigure]
+	b.Day, b.Unreturned = o.Day, o.Figures[count.UnreturnedFigure]
 	if b.Closes, err = a.closingTime(ctx, o.Number, o.Day); err != nil {
 		return err
 	}
@@ -100,20 +101,20 @@ func (a *Counts) loadElection(
 
 // ReadyBallot returns why a count cannot end yet, or the zero value if it can.
 func (a *Counts) ReadyBallot(ctx context.Context, number string) (procedure.BlockReason, error) {
-	return procedure.AsBlockReason(Ready(ctx, a.Store, number))
+	return procedure.AsBlockReason(count.Ready(ctx, a.Store, number))
 }
 
 // CountBallot counts the ballot opening.N and stores the result. If the sheets are not ready, it returns the reason in
 // judged.Why instead. If their sum is impossible, it also sets them aside to be entered again. It may be called again
 // after a winner's election has become void.
-func (a *Counts) CountBallot(ctx context.Context, opening Opening) (judged Judged, err error) {
+func (a *Counts) CountBallot(ctx context.Context, opening count.Opening) (judged count.Judged, err error) {
 	ctx = opening.AsOf.Context(ctx)
 	ballots, err := a.Store.ElectionBallots(ctx, opening.Number)
 	if err != nil {
 		return judged, err
 	}
 
-	at := slices.IndexFunc(ballots, func(b Ballot) bool { return b.N == opening.N })
+	at := slices.IndexFunc(ballots, func(b count.Ballot) bool { return b.N == opening.N })
 	if at < 0 {
 		return judged, fmt.Errorf("there is no ballot %d of %s", opening.N, opening.Number)
 	}
@@ -135,7 +136,7 @@ func (a *Counts) CountBallot(ctx context.Context, opening Opening) (judged Judge
 	b, earlier := ballots[at], ballots[:at]
 	r, err := b.CountKeepingWinners(earlier, sheets, now, disqualified, opening.Revised)
 	h, err := procedure.AsBlockReason(err)
-	if h.Code == CodeResult { // agreed sheets are locked, and the witness is not asked without a result
+	if h.Code == count.CodeResult { // agreed sheets are locked, and the witness is not asked without a result
 		err = a.Store.ReopenSheets(ctx, opening.Number, opening.N, b.Round)
 	}
 

@@ -1,4 +1,4 @@
-package count
+package elections
 
 import (
 	"context"
@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 
+	"gongzhi/internal/elections/count"
 	"gongzhi/internal/procedure"
 )
 
@@ -15,7 +16,7 @@ func (a *Counts) ReopenBallot(ctx context.Context, number string, n int) error {
 	if err != nil {
 		return err
 	}
-	return a.Store.ChangeBallot(ctx, number, n, func(b *Ballot) error {
+	return a.Store.ChangeBallot(ctx, number, n, func(b *count.Ballot) error {
 		b.Reopen(all[len(all)-1].N)
 		return nil
 	})
@@ -24,7 +25,7 @@ func (a *Counts) ReopenBallot(ctx context.Context, number string, n int) error {
 // RestoreLaterBallots lets the ballots after n stand again, and returns true, if the recount of n has left its
 // outcome as it was.
 func (a *Counts) RestoreLaterBallots(ctx context.Context, number string, n int) (stand bool, err error) {
-	err = a.Store.ChangeBallot(ctx, number, n, func(b *Ballot) error {
+	err = a.Store.ChangeBallot(ctx, number, n, func(b *count.Ballot) error {
 		stand = b.RestoreLater()
 		return nil
 	})
@@ -43,7 +44,7 @@ func (a *Counts) CorrectBallots(ctx context.Context, number string, figures map[
 	if err != nil {
 		return err
 	}
-	correction, err := NewCorrection(ctx, hooks, number, before, after, figures)
+	correction, err := count.NewCorrection(ctx, hooks, number, before, after, figures)
 	if err != nil {
 		return err
 	}
@@ -56,7 +57,12 @@ func (a *Counts) CorrectBallots(ctx context.Context, number string, figures map[
 	counting := false // the ballots after one that is being counted again are evaluated again too
 	for _, b := range all {
 		counting = counting || b.Result == nil
-		err := a.Store.ChangeBallot(ctx, number, b.N, func(b *Ballot) error { return correction.Apply(b, counting) })
+		err := a.Store.ChangeBallot(
+			ctx,
+			number,
+			b.N,
+			func(b *count.Ballot) error { return correction.Apply(b, counting) },
+		)
 		if err != nil {
 			return err
 		}

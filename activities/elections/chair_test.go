@@ -1,4 +1,4 @@
-package count
+package elections
 
 import (
 	"context"
@@ -6,17 +6,18 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/elections/count"
 	"gongzhi/internal/procedure"
 	"gongzhi/rules"
 )
 
 // storedBallots is a store that only lists ballots.
 type storedBallots struct {
-	Store
-	ballots []Ballot
+	count.Store
+	ballots []count.Ballot
 }
 
-func (s storedBallots) ElectionBallots(context.Context, string) ([]Ballot, error) {
+func (s storedBallots) ElectionBallots(context.Context, string) ([]count.Ballot, error) {
 	return s.ballots, nil
 }
 
@@ -27,7 +28,7 @@ func TestChairIsAwaitedUnlessTheOnlyDirector(t *testing.T) {
 		Seated: []rules.Seated{{Name: "许秀英（00012）", Office: rules.Chair}},
 	}
 
-	store := storedBallots{ballots: []Ballot{{Result: &Result{Result: result}}}}
+	store := storedBallots{ballots: []count.Ballot{{Result: &count.Result{Result: result}}}}
 	chair, former := procedure.Person{Name: "许秀英"}, procedure.Person{Name: "赵强"}
 	for name, row := range map[string]struct {
 		directors []procedure.Person

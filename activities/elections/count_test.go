@@ -1,4 +1,4 @@
-package count
+package elections
 
 import (
 	"context"
@@ -9,33 +9,34 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/elections"
+	"gongzhi/internal/elections/count"
 	"gongzhi/internal/procedure"
 	"gongzhi/rules"
 )
 
 // polling is one election in memory: its store, and the list of candidates that its form would give.
 type polling struct {
-	Store    // the methods of corrections, which these tests do not call
-	t        *testing.T
-	list     rules.Election
-	stations []elections.Station
-	ballots  []Ballot
-	sheets   map[[2]int][]Sheet // by ballot and round
+	count.Store // the methods of corrections, which these tests do not call
+	t           *testing.T
+	list        rules.Election
+	stations    []elections.Station
+	ballots     []count.Ballot
+	sheets      map[[2]int][]count.Sheet // by ballot and round
 }
 
 func (p *polling) Elect([]byte, map[string]int64) (rules.Election, []elections.Station, error) {
 	return p.list, p.stations, nil
 }
 
-func (p *polling) ElectionBallots(context.Context, string) ([]Ballot, error) {
+func (p *polling) ElectionBallots(context.Context, string) ([]count.Ballot, error) {
 	return slices.Clone(p.ballots), nil
 }
 
-func (p *polling) CountSheets(_ context.Context, _ string, n int) ([]Sheet, error) {
+func (p *polling) CountSheets(_ context.Context, _ string, n int) ([]count.Sheet, error) {
 	return p.sheets[[2]int{n, p.ballots[n-1].Round}], nil
 }
 
-func (p *polling) OpenBallot(_ context.Context, _ string, b Ballot) error {
+func (p *polling) OpenBallot(_ context.Context, _ string, b count.Ballot) error {
 	p.ballots = append(p.ballots, b)
 	return nil
 }
@@ -44,7 +45,7 @@ func (p *polling) CancelBallot(context.Context, string, int) (bool, error) {
 	panic("no test cancels a ballot")
 }
 
-func (p *polling) EnterCount(context.Context, string, int, string, Entry) (Sheet, error) {
+func (p *polling) EnterCount(context.Context, string, int, string, count.Entry) (count.Sheet, error) {
 	panic("sheets are entered by the test")
 }
 
@@ -55,7 +56,7 @@ func (p *polling) AddIncident(
 	return nil
 }
 
-func (p *polling) SettleBallot(_ context.Context, _ string, n int, r *Result) error {
+func (p *polling) SettleBallot(_ context.Context, _ string, n int, r *count.Result) error {
 	p.ballots[n-1].Result = r
 	return nil
 }
@@ -67,16 +68,16 @@ func (p *polling) ReopenSheets(_ context.Context, _ string, n, round int) error 
 
 // newPolling has 1,000 voters elect a chair, a vice-chair and three members. 委戊 is the only woman who stands.
 func newPolling(t *testing.T, stations ...string) *polling {
-	e := election(t, rules.AllVoters, 1000, 3, "委戊", "委甲", "委乙", "委丙", "委丁")
+	e := count.election(t, rules.AllVoters, 1000, 3, "委戊", "委甲", "委乙", "委丙", "委丁")
 	e.Contests = append([]rules.Contest{
 		{Office: rules.Chair, Seats: 1, Candidates: []string{"主甲", "主乙"}},
 		{Office: rules.ViceChair, Seats: 1, Candidates: []string{"副甲", "副乙"}},
 	}, e.Contests...)
-	p := &polling{t: t, list: e, sheets: map[[2]int][]Sheet{}}
+	p := &polling{t: t, list: e, sheets: map[[2]int][]count.Sheet{}}
 	for _, name := range stations {
 		p.stations = append(p.stations, elections.Station{Name: name})
 	}
-	p.open(First)
+	p.open(count.First)
 	return p
 }
 
@@ -90,25 +91,28 @@ func (p *polling) acts() *Counts {
 	}
 }
 
-func (p *polling) last() Ballot { return p.ballots[len(p.ballots)-1] }
+func (p *polling) last() count.Ballot { return p.ballots[len(p.ballots)-1] }
 
-func (p *polling) open(kind Kind) []rules.Contest {
+func (p *polling) open(kind count.Kind) []rules.Contest {
 	p.t.Helper()
-	require.NoError(p.t, p.acts().OpenBallot(p.t.Context(), Opening{N: len(p.ballots) + 1, Kind: kind}))
+	require.NoError(p.t, p.acts().OpenBallot(p.t.Context(), count.Opening{N: len(p.ballots) + 1, Kind: kind}))
 	return p.last().Contests()
 }
 
 func (p *polling) enter(station string, issued, returned int64, women []string, offices ...rules.OfficeCount) {
 	p.t.Helper()
-	b, e := p.last(), Entry{Count: rules.CountSheet{Issued: issued, Returned: returned, Offices: offices}, Women: women}
+	b, e := p.last(), count.Entry{
+		Count: rules.CountSheet{Issued: issued, Returned: returned, Offices: offices},
+		Women: women,
+	}
 	require.NoError(p.t, b.Check(station, e.Count))
 	key := [2]int{b.N, b.Round}
-	p.sheets[key] = append(p.sheets[key], Sheet{Station: station, First: &e, Second: &e})
+	p.sheets[key] = append(p.sheets[key], count.Sheet{Station: station, First: &e, Second: &e})
 }
 
-func (p *polling) count() Judged {
+func (p *polling) count() count.Judged {
 	p.t.Helper()
-	j, err := p.acts().CountBallot(p.t.Context(), Opening{N: len(p.ballots)})
+	j, err := p.acts().CountBallot(p.t.Context(), count.Opening{N: len(p.ballots)})
 	require.NoError(p.t, err)
 	return j
 }
@@ -148,7 +152,7 @@ func TestSheetsThatAreImpossibleTogetherAreEnteredAgain(t *testing.T) {
 	}
 	both(600)
 	require.Contains(t, p.count().Why, "发出选票 1,200 张")
-	require.Equal(t, CodeSheets, code(t, Ready(t.Context(), p, "")), "the sheets are open again")
+	require.Equal(t, count.CodeSheets, count.code(t, count.Ready(t.Context(), p, "")), "the sheets are open again")
 	both(460)
 	require.Equal(t, rules.NextCompleted, p.count().Next)
 	require.Equal(t, 1, p.last().Round)
@@ -180,7 +184,7 @@ func TestARevoteRemembersAWomanWhoWasWrittenIn(t *testing.T) {
 	p := newPolling(t, "一站")
 	p.enter("一站", 850, 850, []string{"另选女"}, withHeads(600, "委甲", 600, "委乙", 450, "委丙", 450, "另选女", 500)...)
 	require.Equal(t, rules.NextRevote, p.count().Next)
-	p.open(Tied)
+	p.open(count.Tied)
 	p.enter("一站", 600, 600, nil, got(rules.Member, "委 乙", 320)) // 委丙 has no line
 	require.Equal(t, rules.NextCompleted, p.count().Next)
 	require.Equal(t, []string{"主甲", "副甲", "委甲", "另选女", "委乙"}, p.seated())
@@ -194,7 +198,7 @@ func TestARulingMakesARevoteUnnecessary(t *testing.T) {
 	p.ballots[0].Election.Relatives = [][2]string{{"委甲", "委乙"}}
 	p.enter("一站", 850, 850, nil, withHeads(600, "委甲", 600, "委乙", 600, "委戊", 500)...)
 	require.Equal(t, rules.NextRevote, p.count().Next)
-	p.open(Tied)
+	p.open(count.Tied)
 	p.enter("一站", 600, 600, nil, got(rules.Member, "委甲", 320, "委乙", 200))
 	p.count()
 	require.Equal(t, []string{"主甲", "副甲", "委甲", "委戊"}, p.seated())
@@ -211,7 +215,7 @@ func TestThinSecondBallotsLeaveTheFirstStanding(t *testing.T) {
 	open := []rules.Contest{{Office: rules.Member, Seats: 1, Candidates: []string{"委乙", "委丙", "委丁"}}}
 	require.Equal(t, open, p.last().Result.Open)
 
-	for _, kind := range []Kind{Second, Again} {
+	for _, kind := range []count.Kind{count.Second, count.Again} {
 		require.Equal(t, open, p.open(kind))
 		p.enter("一站", 400, 400, nil, got(rules.Member, "委乙", 250))
 		require.Contains(t, p.count().Text(), "已有的 4 名成员不受影响")
@@ -220,7 +224,7 @@ func TestThinSecondBallotsLeaveTheFirstStanding(t *testing.T) {
 
 	p.list.Withdrawn = []string{"委丁"}
 	open[0].Candidates = open[0].Candidates[:2]
-	require.Equal(t, open, p.open(First), "on the new election day")
+	require.Equal(t, open, p.open(count.First), "on the new election day")
 	p.enter("一站", 600, 600, nil, got(rules.Member, "委乙", 250))
 	require.Equal(t, rules.NextCompleted, p.count().Next)
 	require.ElementsMatch(t, []string{"主甲", "副甲", "委甲", "委戊", "委乙"}, p.seated())
@@ -231,7 +235,7 @@ func TestAThinFirstBallotIsRepeatedWhole(t *testing.T) {
 	p := newPolling(t, "一站")
 	p.enter("一站", 400, 400, nil, withHeads(300, "委甲", 300)...)
 	require.Contains(t, p.count().Text(), "选举不成立")
-	require.Len(t, p.open(First), 3)
+	require.Len(t, p.open(count.First), 3)
 }
 
 func TestASecondBallotTakesNewNominees(t *testing.T) {
@@ -243,7 +247,11 @@ func TestASecondBallotTakesNewNominees(t *testing.T) {
 	require.Equal(t, []string{"主乙"}, p.last().Result.Open[0].Candidates)
 	p.list.Contests = slices.Clone(p.list.Contests)
 	p.list.Contests[0].Candidates = []string{"主甲", "主乙", "主丙"}
-	require.Equal(t, []rules.Contest{{Office: rules.Chair, Seats: 1, Candidates: []string{"主乙", "主丙"}}}, p.open(Second))
+	require.Equal(
+		t,
+		[]rules.Contest{{Office: rules.Chair, Seats: 1, Candidates: []string{"主乙", "主丙"}}},
+		p.open(count.Second),
+	)
 }
 
 func TestSpellingsOfOneNameAreOnePerson(t *testing.T) {
@@ -256,22 +264,22 @@ func TestSpellingsOfOneNameAreOnePerson(t *testing.T) {
 	require.Equal(t, []string{"委戊"}, p.last().Result.Women, "a sheet does not change the sex of a candidate")
 
 	twice := rules.CountSheet{Issued: 100, Returned: 100, Offices: withHeads(50, "委甲", 90, "委 甲", 20)}
-	require.Equal(t, rules.CodeSheetVotes, code(t, p.last().Check("一站", twice)), "110 votes on 100 ballots")
-	one := Entry{Count: rules.CountSheet{Offices: withHeads(1, "张三", 5)}}
-	other := Entry{Count: rules.CountSheet{Offices: withHeads(1, "张 三", 5)}}
-	require.True(t, Sheet{First: &one, Second: &other}.Agreed())
+	require.Equal(t, rules.CodeSheetVotes, count.code(t, p.last().Check("一站", twice)), "110 votes on 100 ballots")
+	one := count.Entry{Count: rules.CountSheet{Offices: withHeads(1, "张三", 5)}}
+	other := count.Entry{Count: rules.CountSheet{Offices: withHeads(1, "张 三", 5)}}
+	require.True(t, count.Sheet{First: &one, Second: &other}.Agreed())
 }
 
 func TestAWriteInWithTheNameOfTwoCandidatesIsAQuestion(t *testing.T) {
 	t.Parallel()
-	b := Ballot{
-		Election: election(t, rules.AllVoters, 100, 1, "王芳（00001）", "王芳（00002）"),
+	b := count.Ballot{
+		Election: count.election(t, rules.AllVoters, 100, 1, "王芳（00001）", "王芳（00002）"),
 		Stations: []elections.Station{{Name: "一站"}},
 	}
 	sheet := func(name string) rules.CountSheet {
 		return rules.CountSheet{Issued: 80, Returned: 80, Offices: []rules.OfficeCount{got(rules.Member, name, 5)}}
 	}
-	require.Equal(t, CodeOthers, code(t, b.Check("一站", sheet("王芳"))))
+	require.Equal(t, count.CodeOthers, count.code(t, b.Check("一站", sheet("王芳"))))
 	require.NoError(t, b.Check("一站", sheet("王芳(00002)")))
 	require.NoError(t, b.Check("一站", sheet("王芳（5组）")))
 }

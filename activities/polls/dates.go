@@ -1,43 +1,44 @@
-package ballot
+package polls
 
 import (
 	"cmp"
 	"context"
 
+	"gongzhi/internal/polls/ballot"
 	"gongzhi/internal/procedure"
 	"gongzhi/rules"
 )
 
 // DatePoll computes the dates of a vote's notice and stores the voting window. It returns the dates with the notice's
 // warning of what the result reveals.
-func (a *Activities) DatePoll(ctx context.Context, r Dating) (Dated, error) {
+func (a *Activities) DatePoll(ctx context.Context, r ballot.Dating) (ballot.Dated, error) {
 	cal, err := a.Calendar(ctx)
 	if err != nil {
-		return Dated{}, err
+		return ballot.Dated{}, err
 	}
 
 	p, err := a.Store.Poll(ctx, r.Number)
 	if err != nil {
-		return Dated{}, err
+		return ballot.Dated{}, err
 	}
 	r.Schedule.Days = cmp.Or(r.Schedule.Days, p.Days)
 	d, _, err := r.Dates(cal)
 	if err != nil {
-		return Dated{}, err
+		return ballot.Dated{}, err
 	}
 
 	if d.Voting != nil {
 		if err := a.Store.AnnouncePoll(ctx, r.Number, d.Notice.Due, d.Voting.Due); err != nil {
-			return Dated{}, err
+			return ballot.Dated{}, err
 		}
 	}
 
 	p, err = a.Store.Poll(ctx, r.Number)
-	return Dated{Dates: d, Disclosure: p.DisclosureInNotice()}, err
+	return ballot.Dated{Dates: d, Disclosure: p.DisclosureInNotice()}, err
 }
 
 // PostponePoll stores and returns the new dates of a postponed vote.
-func (a *Activities) PostponePoll(ctx context.Context, r Postponing) (procedure.Dates, error) {
+func (a *Activities) PostponePoll(ctx context.Context, r ballot.Postponing) (procedure.Dates, error) {
 	cal, err := a.Calendar(ctx)
 	if err != nil {
 		return procedure.Dates{}, err

@@ -1,6 +1,6 @@
 // Package postponement moves the election day of running elections after the regular re-election (换届) of their
 // communities' committees has been postponed.
-package postponement
+package elections
 
 import (
 	"context"

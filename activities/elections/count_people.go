@@ -1,4 +1,4 @@
-package count
+package elections
 
 import (
 	"context"
@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"gongzhi/internal/elections"
+	"gongzhi/internal/elections/count"
 	"gongzhi/internal/procedure"
 	"gongzhi/rules"
 )
@@ -16,7 +17,7 @@ func (a *Counts) findUnlistedWinners(ctx context.Context, number string, seated 
 	if err != nil || hooks.Unlisted == nil {
 		return nil, err
 	}
-	return hooks.Unlisted(ctx, number, form, ElectedNames(seated))
+	return hooks.Unlisted(ctx, number, form, count.ElectedNames(seated))
 }
 
 // listDisqualified returns the people of a case whom the street has disqualified.
@@ -34,19 +35,25 @@ func (a *Counts) countUnvetted(ctx context.Context, number string, seated []rule
 	if err != nil || hooks.Unvetted == nil {
 		return 0, err
 	}
-	unvetted, err := hooks.Unvetted(form, ElectedNames(seated))
+	unvetted, err := hooks.Unvetted(form, count.ElectedNames(seated))
 	return len(unvetted), err
 }
 
 // compareWriteIns notes in r and j the elected write-ins who are on the election committee, and the other write-ins
 // with votes who are not on the voters' roll. For the elected who are not on it, see Result.Unlisted.
-func (a *Counts) compareWriteIns(ctx context.Context, number string, b Ballot, r *Result, j *Judged) error {
+func (a *Counts) compareWriteIns(
+	ctx context.Context,
+	number string,
+	b count.Ballot,
+	r *count.Result,
+	j *count.Judged,
+) error {
 	hooks, form, err := a.loadCase(ctx, number)
 	if err != nil || hooks.Organisers == nil {
 		return err
 	}
 
-	elected := ElectedNames(r.Result.Seated)
+	elected := count.ElectedNames(r.Result.Seated)
 	if r.Organisers, err = hooks.Organisers(form, elected); err != nil {
 		return err
 	}
@@ -71,7 +78,7 @@ func (a *Counts) IsChairAwaited(ctx context.Context, number, community string) (
 	if err != nil {
 		return false, err
 	}
-	office, isSettled := FindDirectorOffice(ballots)
+	office, isSettled := count.FindDirectorOffice(ballots)
 	directors, err := a.Directors(ctx, community)
 	mustLeave := func(p procedure.Person) bool { return !office.MayBeHeldBy(p) }
 	return isSettled && (len(directors) == 0 || slices.ContainsFunc(directors, mustLeave)), err

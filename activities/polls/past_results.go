@@ -1,9 +1,10 @@
-package ballot
+package polls
 
 import (
 	"cmp"
 	"context"
 
+	"gongzhi/internal/polls/ballot"
 	"gongzhi/internal/record"
 )
 
@@ -26,7 +27,7 @@ func PastActivityResults(a *Activities) func(context.Context, record.PastCall) (
 			entering := p.EntryUntil != nil
 			return []any{entering, !entering}, err
 		case "DatePoll":
-			r := call.Args[0].(Dating)
+			r := call.Args[0].(ballot.Dating)
 			p, err := a.Store.Poll(ctx, r.Number)
 			if err != nil {
 				return nil, err
@@ -34,23 +35,23 @@ func PastActivityResults(a *Activities) func(context.Context, record.PastCall) (
 			r.Schedule.Days = cmp.Or(r.Schedule.Days, p.Days)
 			for _, cal := range call.Calendars {
 				if d, _, err := r.Dates(cal); err == nil {
-					results = append(results, Dated{Dates: d})
+					results = append(results, ballot.Dated{Dates: d})
 				}
 			}
 		case "PostponePoll":
 			for _, cal := range call.Calendars {
-				results = append(results, call.Args[0].(Postponing).Dates(cal))
+				results = append(results, call.Args[0].(ballot.Postponing).Dates(cal))
 			}
 		case "CountPoll": // only the last count is kept, and only the last one decides
 			p, err := a.Store.Poll(ctx, call.Args[0].(string))
 			if err != nil {
 				return nil, err
 			}
-			var t Tally
+			var t ballot.Tally
 			if p.Result != nil {
 				t = p.PublicResult().Tally()
 			}
-			return []any{t, Tally{Why: call.Subject()}}, nil
+			return []any{t, ballot.Tally{Why: call.Subject()}}, nil
 		}
 		return results, nil
 	}

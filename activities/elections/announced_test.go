@@ -1,4 +1,4 @@
-package count
+package elections
 
 import (
 	"context"
@@ -7,14 +7,15 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/elections"
+	"gongzhi/internal/elections/count"
 	"gongzhi/internal/procedure"
 )
 
-func (p *polling) AllBallots(ctx context.Context, number string) ([]Ballot, error) {
+func (p *polling) AllBallots(ctx context.Context, number string) ([]count.Ballot, error) {
 	return p.ElectionBallots(ctx, number)
 }
 
-func (p *polling) ChangeBallot(_ context.Context, _ string, n int, change func(*Ballot) error) error {
+func (p *polling) ChangeBallot(_ context.Context, _ string, n int, change func(*count.Ballot) error) error {
 	return change(&p.ballots[n-1])
 }
 
@@ -36,7 +37,7 @@ func (p *polling) retire(name string, disqualified bool) {
 		hooks.Disqualified = func([]byte) ([]string, error) { return []string{name}, nil }
 	}
 	acts.Hooks = map[procedure.Kind]elections.Hooks{"": hooks}
-	_, err := acts.CountBallot(p.t.Context(), Opening{N: 1, Revised: true})
+	_, err := acts.CountBallot(p.t.Context(), count.Opening{N: 1, Revised: true})
 	require.NoError(p.t, err)
 }
 

@@ -1,4 +1,4 @@
-package ballot
+package polls
 
 import (
 	"context"
@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/polls/ballot"
 	"gongzhi/internal/procedure"
 	"gongzhi/rules"
 )
@@ -16,8 +17,8 @@ import (
 // activity is idempotent. A problem that people must fix is returned as a result (Why), not as an error, which the
 // engine would retry for ever. No ballot passes through an activity.
 type Activities struct {
-	Store  Store
-	Secret Secrets
+	Store  ballot.Store
+	Secret ballot.Secrets
 	// Calendar returns the calendar in force.
 	Calendar func(ctx context.Context) (*calendar.Calendar, error)
 	// Clock turns the database's time into case time.
@@ -83,12 +84,12 @@ func splitRefusal(err error) (why string, other error) {
 }
 
 // PreparePoll creates the poll of a case.
-func (a *Activities) PreparePoll(ctx context.Context, t Terms) error {
+func (a *Activities) PreparePoll(ctx context.Context, t ballot.Terms) error {
 	return a.Store.PreparePoll(ctx, t)
 }
 
 // CorrectPoll gives a poll the terms of its corrected case.
-func (a *Activities) CorrectPoll(ctx context.Context, t Terms) error {
+func (a *Activities) CorrectPoll(ctx context.Context, t ballot.Terms) error {
 	return a.Store.CorrectPoll(ctx, t)
 }
 
@@ -110,7 +111,7 @@ func (a *Activities) ensureFrozen(ctx context.Context, number string) (Frozen, e
 		return Frozen{}, err
 	}
 
-	v, err := NewestRoll(ctx, a.Store, number)
+	v, err := ballot.NewestRoll(ctx, a.Store, number)
 	if err != nil {
 		return Frozen{}, err
 	}
@@ -127,21 +128,21 @@ func (a *Activities) ensureFrozen(ctx context.Context, number string) (Frozen, e
 	return Frozen{Version: v.Version, Fingerprint: v.Fingerprint, Voters: p.Voters, Total: p.All}, nil
 }
 
-func (a *Activities) freeze(ctx context.Context, p Poll, v RollVersion) error {
+func (a *Activities) freeze(ctx context.Context, p ballot.Poll, v ballot.RollVersion) error {
 	a.freezing.Lock()
 	defer a.freezing.Unlock()
-	return Freeze(ctx, a.Store, a.Secret, p, v)
+	return ballot.Freeze(ctx, a.Store, a.Secret, p, v)
 }
 
 // ReadyPoll checks the precondition of a task's answer, and returns why the answer is blocked, or the zero
 // BlockReason if it is not.
 func (a *Activities) ReadyPoll(ctx context.Context, r Answering) (procedure.BlockReason, error) {
-	return procedure.AsBlockReason(CheckPrecondition(ctx, a.Store, r.Number, r.Stands, r.Shown))
+	return procedure.AsBlockReason(ballot.CheckPrecondition(ctx, a.Store, r.Number, r.Stands, r.Shown))
 }
 
 // RollHead returns the summary of the newest roll for its notice.
 func (a *Activities) RollHead(ctx context.Context, number string) (procedure.RollHead, error) {
-	v, err := NewestRoll(ctx, a.Store, number)
+	v, err := ballot.NewestRoll(ctx, a.Store, number)
 	return v.Head(), err
 }
 
@@ -195,10 +196,10 @@ func (a *Activities) ClosePoll(ctx context.Context, number string) error {
 // CountPoll counts the ballots one by one, not from the running totals, applies the rule and stores the result. For a
 // vote on an official platform it uses the certified result. It first closes a ledger that is still open for paper
 // ballots. A refusal is returned in Why.
-func (a *Activities) CountPoll(ctx context.Context, number string) (Tally, error) {
+func (a *Activities) CountPoll(ctx context.Context, number string) (ballot.Tally, error) {
 	t, err := a.countAndSaveResult(ctx, number)
 	if err != nil {
-		t = Tally{}
+		t = ballot.Tally{}
 		t.Why, err = splitRefusal(err)
 	}
 	return t, err
@@ -206,47 +207,47 @@ func (a *Activities) CountPoll(ctx context.Context, number string) (Tally, error
 
 // countAndSaveResult counts a poll, stores the result and returns its public summary. For a poll that is counted
 // already it returns the stored result.
-func (a *Activities) countAndSaveResult(ctx context.Context, number string) (Tally, error) {
+func (a *Activities) countAndSaveResult(ctx context.Context, number string) (ballot.Tally, error) {
 	poll, err := a.Store.Poll(ctx, number)
 	if err != nil {
-		return Tally{}, err
+		return ballot.Tally{}, err
 	}
-	if poll.Result != nil && poll.State != Closed {
+	if poll.Result != nil && poll.State != ballot.Closed {
 		return poll.PublicResult().Tally(), nil
 	}
 
-	if poll.State == Closed && poll.EntryUntil != nil {
+	if poll.State == ballot.Closed && poll.EntryUntil != nil {
 		if err := a.ClosePoll(ctx, number); err != nil {
-			return Tally{}, err
+			return ballot.Tally{}, err
 		}
 		if poll, err = a.Store.Poll(ctx, number); err != nil {
-			return Tally{}, err
+			return ballot.Tally{}, err
 		}
 	}
 
 	var t rules.Totals
 	switch {
-	case poll.Imported != nil || poll.State == Preparing:
-		if err := CheckCertified(poll); err != nil {
-			return Tally{}, err
+	case poll.Imported != nil || poll.State == ballot.Preparing:
+		if err := ballot.CheckCertified(poll); err != nil {
+			return ballot.Tally{}, err
 		}
 		t = poll.Imported.Totals
 	default:
 		if t, err = a.recount(ctx, number); err != nil {
-			return Tally{}, err
+			return ballot.Tally{}, err
 		}
 	}
 
 	verdict, err := rules.Judge(poll.Rule, t)
 	if err != nil {
-		return Tally{}, err
+		return ballot.Tally{}, err
 	}
 	sheets, err := a.Store.SheetCounts(ctx, number)
 	if err != nil {
-		return Tally{}, err
+		return ballot.Tally{}, err
 	}
 
-	r := Result{
+	r := ballot.Result{
 		Totals:   t,
 		Verdict:  verdict,
 		Leaves:   poll.Leaves,
@@ -259,14 +260,14 @@ func (a *Activities) countAndSaveResult(ctx context.Context, number string) (Tal
 	if r.SetAside > 0 {
 		uncounted, err := a.Store.WeighUncounted(ctx, number)
 		if err != nil {
-			return Tally{}, err
+			return ballot.Tally{}, err
 		}
 		r.Uncounted = &uncounted
 	}
 
 	versions, err := a.Store.RollVersions(ctx, number)
 	if err != nil {
-		return Tally{}, err
+		return ballot.Tally{}, err
 	}
 	if len(versions) > 0 {
 		r.Roll, r.Fingerprint = versions[0].Version, versions[0].Fingerprint
@@ -274,7 +275,7 @@ func (a *Activities) countAndSaveResult(ctx context.Context, number string) (Tal
 
 	last, err := a.Store.LastCheckpoints(ctx, number, 1)
 	if err != nil {
-		return Tally{}, err
+		return ballot.Tally{}, err
 	}
 	if len(last) > 0 {
 		r.Root = last[0].Root
@@ -303,7 +304,7 @@ func (a *Activities) recount(ctx context.Context, number string) (rules.Totals, 
 // FinishPoll ends the objection period (异议期) and makes the result final. A refusal, such as an unanswered or upheld
 // objection, is returned in f.Why.
 func (a *Activities) FinishPoll(ctx context.Context, number string) (f Finished, err error) {
-	if err = CheckResultUncontested(ctx, a.Store, number); err == nil {
+	if err = ballot.CheckResultUncontested(ctx, a.Store, number); err == nil {
 		err = a.Store.FinishPoll(ctx, number)
 	}
 	f.Why, err = splitRefusal(err)
@@ -319,7 +320,7 @@ func (a *Activities) VoidPoll(ctx context.Context, number string) error {
 		return nil
 	case err != nil:
 		return err
-	case p.State == Final:
+	case p.State == ballot.Final:
 		return nil
 	}
 	return a.Store.VoidPoll(ctx, number)

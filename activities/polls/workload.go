@@ -1,4 +1,4 @@
-package ballot
+package polls
 
 import "context"
 

@@ -1,9 +1,10 @@
-package ballot
+package polls
 
 import (
 	"context"
 	"time"
 
+	"gongzhi/internal/polls/ballot"
 	"gongzhi/internal/procedure"
 )
 
@@ -18,8 +19,8 @@ type Dispute struct {
 // street can let the result stand, and tells the street. Her reason stays with her answer, because no opinion passes
 // through a workflow.
 func (a *Activities) DisputePoll(ctx context.Context, d Dispute) error {
-	err := a.Store.AddUpheldObjection(ctx, d.Number, Objection{
-		ID:     DisputeID,
+	err := a.Store.AddUpheldObjection(ctx, d.Number, ballot.Objection{
+		ID:     ballot.DisputeID,
 		Who:    d.By,
 		Text:   "监票人对计票有异议。",
 		At:     d.At,
@@ -35,7 +36,7 @@ func (a *Activities) DisputePoll(ctx context.Context, d Dispute) error {
 // FinishRuledPoll makes a result final that the street has let stand against an upheld objection. A refusal, such as an
 // unanswered objection, is returned in f.Why.
 func (a *Activities) FinishRuledPoll(ctx context.Context, number string) (f Finished, err error) {
-	if err = CheckObjectionUpheld(ctx, a.Store, number); err == nil {
+	if err = ballot.CheckObjectionUpheld(ctx, a.Store, number); err == nil {
 		err = a.Store.FinishPoll(ctx, number)
 	}
 	if err != nil {
@@ -51,6 +52,6 @@ func (a *Activities) describeRuledPoll(ctx context.Context, number string) (Fini
 	if err != nil {
 		return Finished{}, err
 	}
-	upheld, err := LoadUpheldObjections(ctx, a.Store, number)
-	return Finished{Ruled: poll.DescribeObjections(Review{Upheld: upheld, Ruling: procedure.Keep})}, err
+	upheld, err := ballot.LoadUpheldObjections(ctx, a.Store, number)
+	return Finished{Ruled: poll.DescribeObjections(ballot.Review{Upheld: upheld, Ruling: procedure.Keep})}, err
 }

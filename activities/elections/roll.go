@@ -1,10 +1,11 @@
-package electorate
+package elections
 
 import (
 	"context"
 	"slices"
 	"time"
 
+	"gongzhi/internal/elections/electorate"
 	"gongzhi/internal/procedure"
 )
 
@@ -12,14 +13,14 @@ import (
 // make it final. Recorded histories depend on the method names. Every activity is idempotent, and no voter's name is
 // sent to Temporal.
 type Rolls struct {
-	Store Store
+	Store electorate.Store
 	// CountVoters returns how many people may vote in a case whose roll has so many.
 	CountVoters func(ctx context.Context, number string, imported int64) (int64, error)
 }
 
 // ReadyElectorate returns why a case's roll cannot be made final yet, or the zero value if it can.
-func (a *Rolls) ReadyElectorate(ctx context.Context, number string, p Place) (procedure.BlockReason, error) {
-	return procedure.AsBlockReason(Ready(ctx, a.Store, number, p))
+func (a *Rolls) ReadyElectorate(ctx context.Context, number string, p electorate.Place) (procedure.BlockReason, error) {
+	return procedure.AsBlockReason(electorate.Ready(ctx, a.Store, number, p))
 }
 
 // SettleElectorate finalizes the newest version of a roll.
@@ -61,14 +62,15 @@ func (a *Rolls) ElectorateChanges(
 // has objected to it since, it is not corrected, and nobody is on another roll. published and voters are as for
 // ElectorateChanges.
 func (a *Rolls) IsElectorateUnchallenged(
-	ctx context.Context, number string, p Place, published time.Time, voters int64,
+	ctx context.Context, number string, p electorate.Place, published time.Time, voters int64,
 ) (bool, error) {
 	changes, err := a.ElectorateChanges(ctx, number, published, voters)
 	if err != nil || changes.Voters == 0 || changes.Corrected {
 		return false, err
 	}
 	objections, err := a.Store.RollObjections(ctx, number)
-	if err != nil || slices.ContainsFunc(objections, func(appeal Appeal) bool { return !appeal.At.Before(published) }) {
+	if err != nil ||
+		slices.ContainsFunc(objections, func(appeal electorate.Appeal) bool { return !appeal.At.Before(published) }) {
 		return false, err
 	}
 	blocked, err := a.ReadyElectorate(ctx, number, p)
@@ -77,14 +79,20 @@ func (a *Rolls) IsElectorateUnchallenged(
 
 // CopyElectorate copies the roll of a void election to the election that repeats it, and settles the copy. The voters
 // keep their numbers. It does nothing if the void election has no stored roll.
-func (a *Rolls) CopyElectorate(ctx context.Context, from, to string, p Place, by string, at time.Time) error {
+func (a *Rolls) CopyElectorate(
+	ctx context.Context,
+	from, to string,
+	p electorate.Place,
+	by string,
+	at time.Time,
+) error {
 	versions, err := a.Store.ElectorateVersions(ctx, to)
 	if err != nil {
 		return err
 	}
 
 	if len(versions) == 0 {
-		voters, err := AllVoters(ctx, a.Store, from)
+		voters, err := electorate.AllVoters(ctx, a.Store, from)
 		if err != nil || len(voters) == 0 { // without voters, the roll is kept on paper
 			return err
 		}
@@ -97,7 +105,7 @@ func (a *Rolls) CopyElectorate(ctx context.Context, from, to string, p Place, by
 			return err
 		}
 
-		_, err = a.Store.BringElectorate(ctx, to, p, voters, Edition{
+		_, err = a.Store.BringElectorate(ctx, to, p, voters, electorate.Edition{
 			Deferred:   deferred,
 			Housemates: housemates,
 			Why:        "沿用 " + from + " 的选民名单",

@@ -66,9 +66,31 @@ func (p *polling) ReopenSheets(_ context.Context, _ string, n, round int) error 
 	return nil
 }
 
+func election(t *testing.T, mode rules.ElectionMode, voters, seats int64, candidates ...string) rules.Election {
+	t.Helper()
+	pack, err := rules.Load("local.xw.election")
+	require.NoError(t, err)
+	rule, err := rules.NewElectionRule(pack.Values())
+	require.NoError(t, err)
+	return rules.Election{
+		Mode:     mode,
+		Voters:   voters,
+		Rule:     rule,
+		Women:    candidates[:1],
+		Contests: []rules.Contest{{Office: rules.Member, Seats: seats, Candidates: candidates}},
+	}
+}
+
+func code(t *testing.T, err error) string {
+	t.Helper()
+	var refusal *procedure.Error
+	require.ErrorAs(t, err, &refusal)
+	return refusal.Code
+}
+
 // newPolling has 1,000 voters elect a chair, a vice-chair and three members. 委戊 is the only woman who stands.
 func newPolling(t *testing.T, stations ...string) *polling {
-	e := count.election(t, rules.AllVoters, 1000, 3, "委戊", "委甲", "委乙", "委丙", "委丁")
+	e := election(t, rules.AllVoters, 1000, 3, "委戊", "委甲", "委乙", "委丙", "委丁")
 	e.Contests = append([]rules.Contest{
 		{Office: rules.Chair, Seats: 1, Candidates: []string{"主甲", "主乙"}},
 		{Office: rules.ViceChair, Seats: 1, Candidates: []string{"副甲", "副乙"}},
@@ -152,7 +174,7 @@ func TestSheetsThatAreImpossibleTogetherAreEnteredAgain(t *testing.T) {
 	}
 	both(600)
 	require.Contains(t, p.count().Why, "发出选票 1,200 张")
-	require.Equal(t, count.CodeSheets, count.code(t, count.Ready(t.Context(), p, "")), "the sheets are open again")
+	require.Equal(t, count.CodeSheets, code(t, count.Ready(t.Context(), p, "")), "the sheets are open again")
 	both(460)
 	require.Equal(t, rules.NextCompleted, p.count().Next)
 	require.Equal(t, 1, p.last().Round)
@@ -264,7 +286,7 @@ func TestSpellingsOfOneNameAreOnePerson(t *testing.T) {
 	require.Equal(t, []string{"委戊"}, p.last().Result.Women, "a sheet does not change the sex of a candidate")
 
 	twice := rules.CountSheet{Issued: 100, Returned: 100, Offices: withHeads(50, "委甲", 90, "委 甲", 20)}
-	require.Equal(t, rules.CodeSheetVotes, count.code(t, p.last().Check("一站", twice)), "110 votes on 100 ballots")
+	require.Equal(t, rules.CodeSheetVotes, code(t, p.last().Check("一站", twice)), "110 votes on 100 ballots")
 	one := count.Entry{Count: rules.CountSheet{Offices: withHeads(1, "张三", 5)}}
 	other := count.Entry{Count: rules.CountSheet{Offices: withHeads(1, "张 三", 5)}}
 	require.True(t, count.Sheet{First: &one, Second: &other}.Agreed())
@@ -273,13 +295,13 @@ func TestSpellingsOfOneNameAreOnePerson(t *testing.T) {
 func TestAWriteInWithTheNameOfTwoCandidatesIsAQuestion(t *testing.T) {
 	t.Parallel()
 	b := count.Ballot{
-		Election: count.election(t, rules.AllVoters, 100, 1, "王芳（00001）", "王芳（00002）"),
+		Election: election(t, rules.AllVoters, 100, 1, "王芳（00001）", "王芳（00002）"),
 		Stations: []elections.Station{{Name: "一站"}},
 	}
 	sheet := func(name string) rules.CountSheet {
 		return rules.CountSheet{Issued: 80, Returned: 80, Offices: []rules.OfficeCount{got(rules.Member, name, 5)}}
 	}
-	require.Equal(t, count.CodeOthers, count.code(t, b.Check("一站", sheet("王芳"))))
+	require.Equal(t, count.CodeOthers, code(t, b.Check("一站", sheet("王芳"))))
 	require.NoError(t, b.Check("一站", sheet("王芳(00002)")))
 	require.NoError(t, b.Check("一站", sheet("王芳（5组）")))
 }

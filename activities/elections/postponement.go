@@ -1,5 +1,3 @@
-// Package postponement moves the election day of running elections after the regular re-election (换届) of their
-// communities' committees has been postponed.
 package elections
 
 import (

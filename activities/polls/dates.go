@@ -1,7 +1,6 @@
 package polls
 
 import (
-	"cmp"
 	"context"
 
 	"gongzhi/internal/polls/ballot"
@@ -21,8 +20,7 @@ func (a *Activities) DatePoll(ctx context.Context, r ballot.Dating) (ballot.Date
 	if err != nil {
 		return ballot.Dated{}, err
 	}
-	r.Schedule.Days = cmp.Or(r.Schedule.Days, p.Days)
-	d, _, err := r.Dates(cal)
+	d, err := r.DatesWithDays(cal, p.Days)
 	if err != nil {
 		return ballot.Dated{}, err
 	}

@@ -1,7 +1,6 @@
 package polls
 
 import (
-	"cmp"
 	"context"
 
 	"gongzhi/internal/polls/ballot"
@@ -32,9 +31,8 @@ func PastActivityResults(a *Activities) func(context.Context, record.PastCall) (
 			if err != nil {
 				return nil, err
 			}
-			r.Schedule.Days = cmp.Or(r.Schedule.Days, p.Days)
 			for _, cal := range call.Calendars {
-				if d, _, err := r.Dates(cal); err == nil {
+				if d, err := r.DatesWithDays(cal, p.Days); err == nil {
 					results = append(results, ballot.Dated{Dates: d})
 				}
 			}

@@ -111,7 +111,7 @@ func (f forecaster) loadCase(
 	}
 	c.Days = poll.Days
 	if poll.Result != nil {
-		c.Tally = new(poll.PublicResult().Tally())
+		c.Tally = poll.PublicResult().Tally()
 	}
 
 	return c, nil

@@ -2,7 +2,6 @@ package caserun
 
 import (
 	"gongzhi/activities"
-	pollactivities "gongzhi/activities/polls"
 	"gongzhi/internal/procedure"
 )
 
@@ -12,6 +11,12 @@ func (c EarlyEnd) SetCleanup(u procedure.Cleanup) {
 	if !c.IsOver() {
 		c.cleanup = u
 	}
+}
+
+// SetPollCleanup is SetCleanup for a case that has a poll: if the case ends early, the activity void voids the poll.
+func (c EarlyEnd) SetPollCleanup(void any) {
+	c.voidPoll = void
+	c.SetCleanup(procedure.Cleanup{Poll: true})
 }
 
 // CleanUp runs the compensating actions u now. If they change the district's list of community work, why is the reason
@@ -33,8 +38,7 @@ func (c cleaner) PublishList(why string, changes []procedure.ListChange) {
 
 // VoidPoll voids the case's poll, unless its result is final.
 func (c cleaner) VoidPoll() {
-	var polls *pollactivities.Activities // it only names the activity
-	c.Write("表决作废", polls.VoidPoll, nil, c.filing.Case)
+	c.Write("表决作废", c.voidPoll, nil, c.filing.Case)
 }
 
 // Items records the pending events, and then returns the items that the case has added to the district's current list.

@@ -60,6 +60,7 @@ type caseState struct {
 	hasPosted   bool                          // it has published a notice
 	onEarlyEnd  func(Case, procedure.Outcome) // runs before abortNotice is published
 	cleanup     procedure.Cleanup             // what is still to do when the case ends early
+	voidPoll    any                           // the activity that cleanup.Poll asks for
 	expired     bool                          // it ends because its time is up
 	asks        procedure.Answer              // what its result asks of the case that it is about
 	suspended   *time.Time                    // since when it is suspended by an operator; nil: it is not

@@ -3,7 +3,7 @@ package forecast
 import (
 	"slices"
 
-	"gongzhi/internal/elections/count"
+	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
@@ -12,10 +12,43 @@ import (
 // A forecast simulates a case without running its activities. This file stands in for those that count votes, and uses
 // the counts in the case's event log where it has them.
 
+// A forecast imports no family, so it declares what it needs of their activities' inputs and results. The JSON names
+// are fixed by the recorded histories.
+type (
+	// dating is the input of DatePoll.
+	dating interface {
+		DatesWithDays(*calendar.Calendar, procedure.VotingDays) (procedure.Dates, error)
+	}
+	// postponing is the input of PostponePoll.
+	postponing interface {
+		Dates(*calendar.Calendar) procedure.Dates
+	}
+	// ending is the input of EndVoting.
+	ending struct {
+		LateEntry bool `json:"late_entry"`
+	}
+	// tally is the result of CountPoll.
+	tally struct {
+		Passed bool   `json:"passed"`
+		Why    string `json:"why"`
+	}
+	// opening is the input of CountBallot.
+	opening struct {
+		N       int  `json:"n"`
+		Revised bool `json:"revised"`
+	}
+	// judged is the result of CountBallot.
+	judged struct {
+		procedure.Counted
+		Unvetted int  `json:"unvetted"`
+		Changed  bool `json:"changed"`
+	}
+)
+
 // judgeBallot simulates the activity CountBallot. It returns the result of p.nextCount, with Unvetted set if the event
 // log shows that write-in candidates were vetted after that count. If o.Revised is set and the log has no new count, it
 // returns the previous count.
-func (p *simulation) judgeBallot(o count.Opening) count.Judged {
+func (p *simulation) judgeBallot(o opening) judged {
 	var counts []int // where the record has them
 	for i, e := range p.Events {
 		if e.Type == procedure.BallotCounted {
@@ -28,7 +61,7 @@ func (p *simulation) judgeBallot(o count.Opening) count.Judged {
 	// before the next answer.
 	if o.Revised && next > 0 && next <= len(counts) &&
 		(next == len(counts) || countAnswers(p.Events[:counts[next]]) > countAnswers(p.timeline.events)) {
-		return count.Judged{Counted: decodePayload[procedure.Counted](p.timeline, p.Events[counts[next-1]])}
+		return judged{Counted: decodePayload[procedure.Counted](p.timeline, p.Events[counts[next-1]])}
 	}
 
 	j := p.nextCount(o)

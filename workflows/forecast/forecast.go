@@ -22,7 +22,6 @@ import (
 
 	"gongzhi/activities"
 	"gongzhi/calendar"
-	"gongzhi/internal/polls/ballot"
 	"gongzhi/internal/procedure"
 )
 
@@ -38,7 +37,7 @@ type Case struct {
 	// of its vote if it has them.
 	Events  []procedure.Event
 	Command func(ctx context.Context, id string) (procedure.Command, error)
-	Tally   *ballot.Tally
+	Tally   any // the result of the activity CountPoll
 	Days    procedure.VotingDays
 
 	Calendar *calendar.Calendar

@@ -1,7 +1,6 @@
 package forecast
 
 import (
-	"cmp"
 	"encoding/json"
 	"fmt"
 	"slices"
@@ -10,9 +9,6 @@ import (
 	"go.temporal.io/sdk/workflow"
 
 	"gongzhi/activities"
-	pollactivities "gongzhi/activities/polls"
-	"gongzhi/internal/elections/count"
-	"gongzhi/internal/polls/ballot"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/rules"
@@ -92,7 +88,11 @@ func (r readyFuture) Get(_ workflow.Context, into any) error {
 	if r.err != nil || r.result == nil || into == nil {
 		return r.err
 	}
-	raw, err := json.Marshal(r.result)
+	return copyThroughJSON(r.result, into)
+}
+
+func copyThroughJSON(from, into any) error {
+	raw, err := json.Marshal(from)
 	if err != nil {
 		return err
 	}
@@ -122,31 +122,30 @@ func (p *simulation) simulateActivity(name string, args []any) (any, error) {
 		})
 		return plan, err
 	case "DatePoll":
-		d := args[0].(ballot.Dating)
-		d.Schedule.Days = cmp.Or(d.Schedule.Days, p.Days)
-		dates, _, err := d.Dates(p.Calendar)
-		return dates, err
+		return args[0].(dating).DatesWithDays(p.Calendar, p.Days)
 	case "PostponePoll":
-		return args[0].(ballot.Postponing).Dates(p.Calendar), nil
+		return args[0].(postponing).Dates(p.Calendar), nil
 	case "QuoratePoll":
 		return record.FirstPayload(p.Events, procedure.NoticePosted, func(notice procedure.Posted) bool {
 			return notice.What == "extended"
 		}) == nil, nil
 	case "EndVoting":
-		return args[0].(pollactivities.Ending).LateEntry, nil
+		var e ending
+		err := copyThroughJSON(args[0], &e)
+		return e.LateEntry, err
 	case "HasPaperBallots":
 		return p.isNextTaskDue("count"), nil
 	case "HasResultObjections":
 		return p.isNextTaskDue("settle"), nil
 	case "CountPoll":
 		if why := p.recordedCountRefusal(); why != "" {
-			return ballot.Tally{Why: why}, nil
+			return tally{Why: why}, nil
 		}
 		if p.Tally != nil {
 			return p.Tally, nil
 		}
 		p.noteAssumption("表决通过")
-		return ballot.Tally{Passed: true}, nil
+		return tally{Passed: true}, nil
 	case "ElectorateChanges":
 		return map[string]bool{
 			"corrected": record.FirstPayload(p.Events, procedure.NoticePosted, func(notice procedure.Posted) bool {
@@ -158,7 +157,11 @@ func (p *simulation) simulateActivity(name string, args []any) (any, error) {
 	case "IsChairAwaited":
 		return p.isChairAwaited(), nil
 	case "CountBallot":
-		return p.judgeBallot(args[0].(count.Opening)), nil
+		var o opening
+		if err := copyThroughJSON(args[0], &o); err != nil {
+			return nil, err
+		}
+		return p.judgeBallot(o), nil
 	case "CancelBallot":
 		return true, nil
 	case "RestoreLaterBallots":
@@ -208,17 +211,17 @@ func (p *simulation) openChild(key string) procedure.Child {
 
 // nextCount returns the election's next count from the event log, or else notes an assumption and returns a
 // valid, final count.
-func (p *simulation) nextCount(o count.Opening) count.Judged {
+func (p *simulation) nextCount(o opening) judged {
 	earlier := p.timeline.counts
 	c := record.FirstPayload(p.Events, procedure.BallotCounted, func(procedure.Counted) bool {
 		earlier--
 		return earlier < 0
 	})
 	if c != nil {
-		return count.Judged{Counted: *c}
+		return judged{Counted: *c}
 	}
 	p.noteAssumption("投票有效，一次得出结果")
-	return count.Judged{
+	return judged{
 		Counted: procedure.Counted{Ballot: o.N, State: rules.ElectionValid, Next: rules.NextCompleted, Filled: 1},
 	}
 }

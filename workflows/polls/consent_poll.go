@@ -21,7 +21,7 @@ var pollActivities *pollactivities.Activities
 func (c consentCase) preparePoll() {
 	caserun.OnSignal(c.Case, procedure.RollSignal, func(caserun.Case, any) { c.roll.versions++ })
 	caserun.OnSignal(c.Case, procedure.SheetSignal, c.second.follow)
-	c.EarlyEnd().SetCleanup(procedure.Cleanup{Poll: true})
+	c.EarlyEnd().SetPollCleanup(pollActivities.VoidPoll)
 	c.Write("登记表决", pollActivities.PreparePoll, nil, c.pollTerms())
 	c.OnCorrection(func(lane caserun.Case, _ procedure.Correction) {
 		lane.Write("更正表决设定", pollActivities.CorrectPoll, nil, c.pollTerms())

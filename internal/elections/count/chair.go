@@ -8,7 +8,7 @@ import (
 )
 
 // The elected chair of a residents' committee should hold the post (the account role) of community director. This
-// file finds out whom the result names, and whether that person has the post yet.
+// file finds out whom the result names.
 
 // FindDirectorOffice returns the director's post as the last valid ballot has settled it. isSettled is false while
 // there is no chair and a further ballot is due.

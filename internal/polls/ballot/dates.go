@@ -1,6 +1,7 @@
 package ballot
 
 import (
+	"cmp"
 	"time"
 
 	"gongzhi/calendar"
@@ -33,6 +34,13 @@ func (r Dating) Dates(cal *calendar.Calendar) (_ procedure.Dates, earliest calen
 	}
 	dates, err := r.Schedule.From(cal, r.Published)
 	return dates, shortest.Notice.Day.AddDays(1), err
+}
+
+// DatesWithDays returns the dates that the notice names, with the organiser's chosen days unless r has its own.
+func (r Dating) DatesWithDays(cal *calendar.Calendar, days procedure.VotingDays) (procedure.Dates, error) {
+	r.Schedule.Days = cmp.Or(r.Schedule.Days, days)
+	dates, _, err := r.Dates(cal)
+	return dates, err
 }
 
 // Dated is the result of DatePoll.

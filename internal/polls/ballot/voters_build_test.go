@@ -7,7 +7,7 @@ import (
 	"gongzhi/rules"
 )
 
-// BuildVoters runs the steps of Activities.FreezeRoll without a store. It returns the voters by number, their total
+// BuildVoters runs the steps of Freeze without a store. It returns the voters by number, their total
 // weight and the codes of the units that do not count.
 func BuildVoters(number string, lines []Line, o rules.RollOptions, s Secret) ([]Voter, rules.Weight, []string, error) {
 	order := DeliveryOrder(lines)

@@ -81,7 +81,7 @@ func (r *Reader) listPastExpected(ctx context.Context, by time.Time) ([]awaited.
 		r.db.Read(ctx),
 		"tasks without a deadline",
 		scanTaskWithFilingUnit,
-		selectFiledTasks+r.indexedBy("tasks_undated")+`
+		selectFiledTasks+r.db.IndexedBy("tasks_undated")+`
 		WHERE open = TRUE AND state = 'open' AND NOT paused AND opened_at <= ?
 		AND (due = 9223372036854775807 OR body LIKE `+jsonlike.TaskLapsed+
 			`) AND (due <> 9223372036854775807 OR `+late.SQL()+`)`,
@@ -116,7 +116,7 @@ func scanTaskWithFilingUnit(rows *sql.Rows) (t *filedTask, err error) {
 	if err := rows.Scan(&number, &body, &name, &t.filer); err != nil {
 		return t, err
 	}
-	t.Task, err = decodeOfCase[record.Task](number, body)
+	t.Task, err = DecodeOfCase[record.Task](number, body)
 	t.Holder = withUnitName(t.Holder, name)
 	return t, err
 }
@@ -132,10 +132,10 @@ func scanWithCase[V any](rows *sql.Rows) (v withCase[V], err error) {
 	if err := rows.Scan(&number, &body, &kase); err != nil {
 		return v, err
 	}
-	if v.kase, err = decodeOfCase[record.Case](number, kase); err != nil {
+	if v.kase, err = DecodeOfCase[record.Case](number, kase); err != nil {
 		return v, err
 	}
-	v.value, err = decodeOfCase[V](number, body)
+	v.value, err = DecodeOfCase[V](number, body)
 	return v, err
 }
 
@@ -310,7 +310,7 @@ func (l *itemList) addPauses(ctx context.Context) error {
 // addSuspensions adds the cases that have been suspended longer than expected.
 func (l *itemList) addSuspensions(ctx context.Context) error {
 	cases, unread := db.Gather(l.reader.db.Read(ctx), "suspended cases", scanOfCase[record.Case],
-		`SELECT number, body FROM cases`+l.reader.indexedBy("cases_suspended")+
+		`SELECT number, body FROM cases`+l.reader.db.IndexedBy("cases_suspended")+
 			` WHERE cases.open = TRUE AND `+suspendedCase)
 	if err := each.IgnoreBadItems(unread); err != nil {
 		return err
@@ -351,7 +351,7 @@ func (l *itemList) finish(ctx context.Context) ([]awaited.Item, error) {
 	}
 
 	correcting, err := db.Gather(l.reader.db.Read(ctx), "the cases that a correction holds", db.ScanText,
-		`SELECT number FROM cases`+l.reader.indexedBy("cases_held")+
+		`SELECT number FROM cases`+l.reader.db.IndexedBy("cases_held")+
 			` WHERE open = TRUE AND body LIKE `+jsonlike.CaseHeld)
 	if err != nil {
 		return nil, err

@@ -11,7 +11,6 @@ import (
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
-	"gongzhi/internal/store/jsonlike"
 )
 
 // This file adds two derived facts to tasks when they are read: whether a task is optional, and the day by which a task
@@ -308,10 +307,4 @@ func (e *expectations) readCases(ctx context.Context, numbers, stages []string) 
 	}
 
 	return nil
-}
-
-// mentionsStage matches at least the tasks of a stage. It reads the body as text, because the databases' JSON
-// functions fail the whole query for one damaged row.
-func mentionsStage(stage string) db.Condition {
-	return db.Where("body LIKE ?", jsonlike.TaskOfStage(stage))
 }

@@ -103,7 +103,7 @@ func (r *Reader) readDesk(ctx context.Context, s record.Scope, number, ofTasks s
 			desk.Tasks = append(desk.Tasks, t)
 		default:
 			var stage record.Stage
-			stage, err = decodeOfCase[record.Stage](number, body)
+			stage, err = DecodeOfCase[record.Stage](number, body)
 			desk.Stages = append(desk.Stages, stage)
 		}
 
@@ -164,7 +164,7 @@ func (r *Reader) decodeCases(ctx context.Context, rows []caseRow) ([]record.Case
 // decodeCase decodes a case and fills in the names of its procedure and unit, and of an end for which its
 // procedure has own words.
 func (r *Reader) decodeCase(number, body string, unit UnitRow) (record.Case, error) {
-	c, err := decodeOfCase[record.Case](number, body)
+	c, err := DecodeOfCase[record.Case](number, body)
 	if err != nil {
 		return c, err
 	}
@@ -240,7 +240,7 @@ func (r *Reader) CaseCopies(ctx context.Context, number string) ([]record.Copy, 
 // readCaseBodies decodes a case's rows in a projection table, in the order of the events that created them.
 func readCaseBodies[V any](tx *gorm.DB, table, number string) ([]V, error) {
 	q := tx.Table(table).Select("case_number, id, seq, body").Where("case_number = ?", number).Order("seq, id")
-	return db.List(q, table, func(row bodyRow) (V, error) { return decodeOfCase[V](number, row.Body) })
+	return db.List(q, table, func(row bodyRow) (V, error) { return DecodeOfCase[V](number, row.Body) })
 }
 
 // Events returns the events of a case after a sequence number, in order; limit 0 returns all.
@@ -319,7 +319,3 @@ func (r *Reader) Visible(ctx context.Context, s record.Scope, numbers []string) 
 	}
 	return slicex.Index(found, func(number string) (string, bool) { return number, true }), nil
 }
-
-// stillOpen is «open = TRUE» in a form that no index serves. Given a list of keys and that comparison, SQLite
-// reads all open rows.
-const stillOpen = "open <> FALSE"

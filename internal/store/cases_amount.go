@@ -38,7 +38,7 @@ func (r *Reader) listReachedStages(tx *gorm.DB, c caseDoc) (stages []string, err
 		return nil, nil
 	}
 
-	result := tx.Raw("SELECT DISTINCT coalesce(?, '') FROM tasks WHERE case_number = ?", r.bodyMember("stage"), c.Number).
+	result := tx.Raw("SELECT DISTINCT coalesce(?, '') FROM tasks WHERE case_number = ?", r.db.BodyMember("stage"), c.Number).
 		Scan(&stages)
 	return stages, db.ErrorOf(result, "read the stages of a case")
 }
@@ -89,7 +89,7 @@ func (r *Reader) narrowedCases(tx *gorm.DB, s record.Scope, f record.CaseFilter)
 	if err != nil || !found {
 		return matching, err
 	}
-	return r.joinByLookup(matching, set, "case_number", casesTable, "number").Session(&gorm.Session{}), nil
+	return r.db.JoinByLookup(matching, set, "case_number", casesTable, "number").Session(&gorm.Session{}), nil
 }
 
 var largestAmounts = db.Descending("cases.amount", "sort_key", "number")

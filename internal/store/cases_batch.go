@@ -67,7 +67,7 @@ type formChanges struct {
 	Amended []int64
 }
 
-func (c caseDoc) formChanges() formChanges { return formChanges{Number: c.Number, Amended: c.Amended} }
+func formChangesOf(c caseDoc) formChanges { return formChanges{Number: c.Number, Amended: c.Amended} }
 
 // readStoredForms returns the form of each case's last change, or else of its filing, by case number. Private fields
 // stay encrypted.

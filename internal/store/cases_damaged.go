@@ -3,16 +3,13 @@ package store
 import (
 	"cmp"
 	"context"
-	"database/sql"
 	"errors"
-	"fmt"
 	"slices"
 
 	"gorm.io/gorm"
 	"gorm.io/gorm/clause"
 
 	"gongzhi/internal/cases/damage"
-	"gongzhi/internal/platform/each"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
@@ -20,77 +17,6 @@ import (
 
 // This file decodes the bodies of projections, so that a damaged row names its case and hides no other row of a list.
 // It also checks whether a case can be read, and keeps the suspects: see package damage.
-
-// DecodeTask decodes the body of a case's task for another store. Its error is a *db.BadRowError.
-func DecodeTask(number, body string) (record.Task, error) {
-	return decodeOfCase[record.Task](number, body)
-}
-
-// decodeOfCase decodes the body of a row that belongs to a case. Its error is a *db.BadRowError.
-func decodeOfCase[V any](number, body string) (V, error) {
-	v, err := db.Decode[V](body)
-	if err != nil {
-		return v, &db.BadRowError{Name: "办件 " + number, Cause: damagedBy(number, err)}
-	}
-	return v, nil
-}
-
-func damagedBy(number string, cause error) error {
-	return damage.Of(number, fmt.Errorf("%w（%w）", damage.ErrDerived, cause))
-}
-
-// scanOfCase decodes a row whose columns are a case number and a body.
-func scanOfCase[V any](rows *sql.Rows) (v V, _ error) {
-	var number, body string
-	if err := rows.Scan(&number, &body); err != nil {
-		return v, err
-	}
-	return decodeOfCase[V](number, body)
-}
-
-// withBodies makes a query of the table cases select the columns that listOfCases needs.
-func withBodies(q *gorm.DB) *gorm.DB { return q.Select("number AS case_number, body") }
-
-// listOfCases decodes the rows of a query that selects case_number and body. It returns the readable ones, together
-// with an *each.Error if there are others. what names the rows in any other error.
-func listOfCases[V any](q *gorm.DB, what string) ([]V, error) {
-	var rows []struct{ CaseNumber, Body string }
-	if err := q.Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read %s: %w", what, err)
-	}
-
-	list := make([]V, 0, len(rows))
-	var unreadable each.Error
-	for _, row := range rows {
-		v, err := db.Decode[V](row.Body)
-		if err != nil {
-			unreadable.Add("办件 "+row.CaseNumber, damagedBy(row.CaseNumber, err))
-			continue
-		}
-		list = append(list, v)
-	}
-	return list, unreadable.OrNil()
-}
-
-// remains returns what the columns say of a case whose body is damaged.
-func (row caseRow) remains() record.Case {
-	c := record.Case{
-		Number:     row.Number,
-		Kind:       procedure.Kind(row.Kind),
-		Title:      row.Number + "（" + damage.Title + "）",
-		State:      procedure.CaseState(row.State),
-		District:   row.District,
-		Unit:       row.Unit,
-		Initiator:  row.Initiator,
-		StartedAt:  db.Moment(row.StartedAt),
-		ChangedAt:  db.Moment(row.ChangedAt),
-		Unreadable: true,
-	}
-	if !row.Open {
-		c.ClosedAt = new(c.ChangedAt)
-	}
-	return c
-}
 
 // decodeListedTasks decodes the tasks of a list. A damaged one has only what its columns say.
 func (r *Reader) decodeListedTasks(ctx context.Context, rows []taskRow) []record.Task {
@@ -129,7 +55,7 @@ func (r *Reader) CheckCase(ctx context.Context, number string) error {
 		return err
 	}
 
-	_, err = decodeOfCase[caseDoc](number, row.Body)
+	_, err = DecodeOfCase[caseDoc](number, row.Body)
 	return cmp.Or(
 		err,
 		checkBodies[record.Task](tx, tasksTable, number),

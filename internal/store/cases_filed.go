@@ -170,7 +170,7 @@ func (r *Reader) listProjected(ctx context.Context, which db.Condition) ([]proce
 		}
 
 		// of a caseDoc, which takes much longer to decode
-		c, err := decodeOfCase[struct{ Amended []int64 }](row.Number, row.Body)
+		c, err := DecodeOfCase[struct{ Amended []int64 }](row.Number, row.Body)
 		_, isPast := procedure.PastOf(ctx, row.Number)
 		isWhole := row.Form != "" && !isBrokenJSON(filed.Form)
 		isAsFiled := isWhole && len(c.Amended) == 0 && !hasEncryptedFields(filed.Form) && !isPast

@@ -10,7 +10,6 @@ import (
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
-	"gongzhi/internal/store/jsonlike"
 )
 
 // This file has the SQL conditions of the preset case filters (record.Focus), such as "late" or "stuck". They judge
@@ -105,8 +104,6 @@ func (r *Reader) periodConditions(f record.CaseFilter) (list []db.Condition) {
 	}
 	return list
 }
-
-const suspendedCase = `cases.body LIKE ` + jsonlike.CaseSuspended
 
 func suspendedCondition() db.Condition { return db.Where(suspendedCase) }
 

@@ -49,7 +49,7 @@ func (r *Reader) readGists(tx *gorm.DB, kinds map[string]procedure.Kind) (map[st
 		return nil, err
 	}
 
-	forms, err := readStoredForms(tx, db.Map(list, caseDoc.formChanges)...)
+	forms, err := readStoredForms(tx, db.Map(list, formChangesOf)...)
 	if err != nil {
 		return nil, err
 	}
@@ -83,7 +83,7 @@ func (o *outbox) addGist(messages []notify.Message, c caseDoc, events []procedur
 
 	form := latest.corrected
 	if len(form) == 0 {
-		stored, err := readStoredForms(o.tx, c.formChanges())
+		stored, err := readStoredForms(o.tx, formChangesOf(c))
 		if err != nil {
 			return err
 		}

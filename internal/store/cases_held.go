@@ -60,7 +60,7 @@ func isHeldBy(s record.Scope, by record.HeldBy, unit, number, area string) db.Co
 
 // suspendedCases returns a query for the numbers of the suspended cases, in the column case_number.
 func (r *Reader) suspendedCases() string {
-	return "SELECT number AS case_number FROM cases" + r.indexedBy("cases_suspended") +
+	return "SELECT number AS case_number FROM cases" + r.db.IndexedBy("cases_suspended") +
 		" WHERE cases.open = TRUE AND " + suspendedCase
 }
 
@@ -84,7 +84,7 @@ func (r *Reader) heldWork(now time.Time, focuses ...record.Focus) db.Condition {
 		case record.FocusAwaited:
 			parts = append(parts, awaitedWork(focus, casesTable))
 		case record.FocusSuspended:
-			suspended := casesTable + r.indexedBy("cases_suspended")
+			suspended := casesTable + r.db.IndexedBy("cases_suspended")
 			parts = append(parts, awaitedWork(focus, suspended).And(suspendedCondition()))
 		case record.FocusStuck:
 			parts = append(parts, r.heldWork(now, record.StuckCauses()...))

@@ -114,7 +114,7 @@ func (r *Reader) findFirstCases(
 ) ([]caseRow, error) {
 	matching, keys = matching.Limit(n).Session(&gorm.Session{}), keys.Session(&gorm.Session{})
 	walk := func(keys *gorm.DB, window int) (rows []caseRow, err error) {
-		result := r.joinByLookup(matching, db.Where("?", keys.Limit(window)), "candidate", casesTable, "number").
+		result := r.db.JoinByLookup(matching, db.Where("?", keys.Limit(window)), "candidate", casesTable, "number").
 			Find(&rows)
 		return rows, db.ErrorOf(result, "read cases")
 	}
@@ -138,7 +138,7 @@ func (r *Reader) findFirstCases(
 			return nil, err
 		}
 		if found {
-			return walk(r.joinByLookup(keys, set, "case_number", casesTable, "number"), math.MaxInt32)
+			return walk(r.db.JoinByLookup(keys, set, "case_number", casesTable, "number"), math.MaxInt32)
 		}
 		if _, found, err = intersectSmall(matching, []db.Condition{db.Where("?", keys)}, window); err != nil {
 			return nil, err
@@ -167,20 +167,6 @@ func intersectSmall(tx *gorm.DB, sets []db.Condition, most int) (_ db.Condition,
 		}
 	}
 	return db.JoinSQL(" INTERSECT ", small), len(small) > 0, nil
-}
-
-// joinByLookup makes q join the subquery from to table on table.column = from.key, by one lookup for each row, in
-// the order of from.
-func (r *Reader) joinByLookup(q *gorm.DB, from db.Condition, key, table, column string) *gorm.DB {
-	if r.db.Postgres() { // OFFSET keeps it from joining in another way
-		return q.Table(
-			"("+from.SQL()+") sought CROSS JOIN LATERAL (SELECT * FROM "+table+" WHERE "+column+
-				" = sought."+key+" OFFSET 0) "+table,
-			from.Args()...,
-		)
-	}
-	// SQLite keeps the order of a cross join.
-	return q.Table("("+from.SQL()+") sought CROSS JOIN "+table+" ON "+table+"."+column+" = sought."+key, from.Args()...)
 }
 
 // candidateSets returns queries for supersets of the cases that s sees and f matches: one for s, and one for
@@ -257,7 +243,7 @@ func (r *Reader) casesOfKinds(kinds []procedure.Kind, closed db.Condition) db.Co
 // closedCasesTable returns the table expression for a query of the closed cases of some procedures. It names the index
 // for SQLite, which would otherwise read all closed cases when given eight or more procedures.
 func (r *Reader) closedCasesTable() string {
-	return casesTable + r.indexedBy("cases_closed_kind")
+	return casesTable + r.db.IndexedBy("cases_closed_kind")
 }
 
 // filterCases adds the conditions of f to a query of cases, except those of chosenByFocus. It checks no
@@ -310,14 +296,6 @@ func (r *Reader) filterCases(q *gorm.DB, s record.Scope, f record.CaseFilter) *g
 		q = q.Where(ContainingPhrase(db.Fresh(q), "search", f.Phrase).Or("unit IN (?)", unitsNamed(q, f.Phrase)))
 	}
 	return searchCases(q, f.Text)
-}
-
-// UnitsBelow returns a subquery for the codes of a unit and of all units below it.
-func UnitsBelow(q *gorm.DB, unit string) *gorm.DB {
-	root := db.Fresh(q).Table("units AS root").Select("root.path").Where("root.code = ?", unit)
-	return db.Fresh(q).Table("units").
-		Select("code").
-		Where("path >= (?) AND path < (?) || ?", root, root, string(db.MaxRune))
 }
 
 // unitsNamed returns a subquery for the codes of the units whose present or former names contain a text.

@@ -10,7 +10,6 @@ import (
 	"gongzhi/internal/cases/damage"
 	"gongzhi/internal/payments"
 	"gongzhi/internal/payments/money"
-	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 	"gongzhi/internal/store/db"
@@ -54,7 +53,7 @@ func (r *Reader) payingCaseSet(f payments.Filter) db.Condition {
 	}
 	tasks := func(index string, c db.Condition) db.Condition {
 		c = c.And(ofUnits)
-		return db.Where("SELECT case_number FROM tasks"+r.indexedBy(index)+" WHERE "+c.SQL(), c.Args()...)
+		return db.Where("SELECT case_number FROM tasks"+r.db.IndexedBy(index)+" WHERE "+c.SQL(), c.Args()...)
 	}
 
 	// A payment is entered on its day or later. An open task counts as closed at db.Never.
@@ -131,34 +130,4 @@ func markUnpaidRows(tx *gorm.DB, rows []record.RegisterRow) error {
 		rows[i].IsUnpaid = slices.ContainsFunc(row.Entries, isUnpaid)
 	}
 	return nil
-}
-
-// foldTransfer notes in a task and in its case whether its payment is owed again.
-func (f *fold) foldTransfer(e procedure.Event, transfer procedure.Transfer) error {
-	t, err := f.tasks.edit(transfer.Task) // editTask would move it behind later tasks
-	if err != nil {
-		return err
-	}
-	if t == nil {
-		return errUnknownReference(e, "待办", transfer.Task)
-	}
-
-	returnedAt := t.ReturnedAt
-	f.clearReturn(t)
-	switch {
-	case transfer.LeavesUnpaid():
-		t.ReturnedAt = new(db.Clean(e.At))
-		f.c.Unpaid = append(f.c.Unpaid, t.ID)
-	case transfer.Waiver == procedure.NotOwed:
-		t.ReturnedAt = returnedAt
-		f.c.Waived = append(f.c.Waived, t.ID)
-	}
-	return nil
-}
-
-func (f *fold) clearReturn(t *taskDoc) {
-	isOwn := func(id string) bool { return id == t.ID }
-	t.ReturnedAt = nil
-	f.c.Unpaid = slices.DeleteFunc(slices.Clone(f.c.Unpaid), isOwn)
-	f.c.Waived = slices.DeleteFunc(slices.Clone(f.c.Waived), isOwn)
 }

@@ -105,7 +105,7 @@ func (r *Reader) renameNextHolders(ctx context.Context, cases []record.Case) err
 
 	var rows []struct{ CaseNumber, Holder, Name string }
 	err := r.db.Read(ctx).Table(tasksTable).
-		Select("case_number, ? AS holder, "+holderName+" AS name", r.bodyMember("holder")).
+		Select("case_number, ? AS holder, "+holderName+" AS name", r.db.BodyMember("holder")).
 		Where("case_number IN ? AND "+stillOpen+" AND "+holderName+" <> ''", numbers).
 		Scan(&rows).Error
 	if err != nil {

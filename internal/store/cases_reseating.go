@@ -23,7 +23,7 @@ import (
 // its confirmation.
 func (r *Reader) CasesWithOpenTasks(ctx context.Context, after string, limit int) ([]string, error) {
 	return db.Gather(r.db.Read(ctx), "the cases with open tasks", db.ScanText, `SELECT DISTINCT case_number
-		FROM tasks`+r.indexedBy("tasks_open_case")+
+		FROM tasks`+r.db.IndexedBy("tasks_open_case")+
 		` WHERE open = TRUE AND case_number > ? ORDER BY case_number LIMIT ?`,
 		after, limit)
 }
@@ -33,7 +33,7 @@ func (r *Reader) CasesChangedSince(ctx context.Context, since time.Time, after s
 	return db.Gather(r.db.Read(ctx), "the changed cases", db.ScanText,
 		`WITH changed AS MATERIALIZED (SELECT number FROM cases WHERE changed_at >= ?)
 		SELECT number FROM changed WHERE number > ?
-		AND EXISTS (SELECT 1 FROM tasks`+r.indexedBy("tasks_open_case")+` WHERE case_number = number AND open = TRUE)
+		AND EXISTS (SELECT 1 FROM tasks`+r.db.IndexedBy("tasks_open_case")+` WHERE case_number = number AND open = TRUE)
 		ORDER BY number LIMIT ?`, db.Micros(since), after, limit)
 }
 
@@ -45,16 +45,16 @@ func (r *Reader) OpenCasesOfKinds(
 		return nil, nil
 	}
 	return db.Gather(r.db.Read(ctx), "the open cases of some kinds", db.ScanText,
-		`SELECT number FROM cases`+r.indexedBy("cases_open_kind")+`
+		`SELECT number FROM cases`+r.db.IndexedBy("cases_open_kind")+`
 		WHERE open = TRUE AND kind IN ? AND number > ? ORDER BY number LIMIT ?`, kinds, after, limit)
 }
 
 // CasesWithStandIns lists the cases with a recusal, or with a placeholder for a missing post.
 func (r *Reader) CasesWithStandIns(ctx context.Context, after string, limit int) ([]string, error) {
 	return db.Gather(r.db.Read(ctx), "the cases with stand-ins", db.ScanText, `WITH found AS MATERIALIZED (
-			SELECT case_number FROM tasks`+r.indexedBy("tasks_recused")+
+			SELECT case_number FROM tasks`+r.db.IndexedBy("tasks_recused")+
 		` WHERE open = TRUE AND body LIKE `+jsonlike.TaskWithRecusal+`
-			UNION SELECT case_number FROM tasks`+r.indexedBy("tasks_without_post")+
+			UNION SELECT case_number FROM tasks`+r.db.IndexedBy("tasks_without_post")+
 		` WHERE body LIKE `+jsonlike.TaskWithoutPost+`
 				AND (SELECT cases.open FROM cases WHERE number = case_number)
 		) SELECT case_number FROM found WHERE case_number > ? ORDER BY case_number LIMIT ?`, after, limit)
@@ -75,7 +75,7 @@ func (r *Reader) CasesOfChangedStaff(
 				SELECT thing FROM deeds WHERE kind IN ? AND seq > coalesce((SELECT seq FROM deeds WHERE at < ? ORDER BY seq DESC LIMIT 1), 0)
 				UNION SELECT user_id FROM posts WHERE from_day > ? AND from_day <= ? OR to_day >= ? AND to_day < ?)
 		), found AS MATERIALIZED (
-			SELECT case_number FROM changed CROSS JOIN tasks`+r.indexedBy("tasks_holder")+`
+			SELECT case_number FROM changed CROSS JOIN tasks`+r.db.IndexedBy("tasks_holder")+`
 			WHERE open = TRUE AND state = 'open' AND holder_unit = changed.unit AND (holder_role = changed.role OR holder_user = changed.user_id
 				OR holder_role LIKE 'office.%' OR holder_role IN ?)
 		) SELECT DISTINCT case_number FROM found WHERE case_number > ? ORDER BY case_number LIMIT ?`,
@@ -95,7 +95,7 @@ func (r *Reader) OpenDesks(ctx context.Context, numbers []string) ([]record.Desk
 		if err := rows.Scan(&number, &body); err != nil {
 			return t, err
 		}
-		if t, err = decodeOfCase[record.Task](number, body); err != nil {
+		if t, err = DecodeOfCase[record.Task](number, body); err != nil {
 			delete(cases, number)
 		}
 		return t, err
@@ -120,13 +120,4 @@ func (r *Reader) OpenDesks(ctx context.Context, numbers []string) ([]record.Desk
 		kase, exists := cases[number]
 		return record.Desk{Case: kase, Tasks: tasksOf[number]}, exists
 	}), errors.Join(unread, err)
-}
-
-// indexedBy returns the clause that follows a table's name and tells SQLite, which has no statistics, its index. It is
-// not in package db, because the check for constant SQL follows only unexported functions.
-func (r *Reader) indexedBy(index string) string {
-	if r.db.Postgres() {
-		return ""
-	}
-	return " INDEXED BY " + index
 }

@@ -38,11 +38,11 @@ func (r *Reader) segmentExpr(kinds ...procedure.Kind) clause.Expr {
 	for _, newest := range published.catalogue {
 		for i, v := range published.versions[newest.Kind] {
 			add(v.Procedure, db.Where("cases.kind = ? AND CAST(? AS TEXT) = ?",
-				string(newest.Kind), r.bodyMember("version"), strconv.Itoa(i+1)))
+				string(newest.Kind), r.db.BodyMember("version"), strconv.Itoa(i+1)))
 		}
 	}
 
-	stored := r.bodyMember("segment")
+	stored := r.db.BodyMember("segment")
 	if len(branches) == 0 {
 		return stored
 	}
@@ -56,7 +56,7 @@ func (r *Reader) segmentOfOpenCases(tx *gorm.DB) (clause.Expr, error) {
 	var waiting []procedure.Kind
 	err := db.Fresh(tx).Raw("SELECT DISTINCT filed.kind" + waitsOfCases + "waits.open = TRUE").Scan(&waiting).Error
 	if len(waiting) == 0 {
-		return r.bodyMember("segment"), err
+		return r.db.BodyMember("segment"), err
 	}
 	return r.segmentExpr(waiting...), err
 }

@@ -37,7 +37,7 @@ func (r *Reader) Circles(ctx context.Context, least int) ([]ops.Circle, error) {
 			return nil, err
 		}
 
-		c, err := decodeOfCase[caseDoc](number, body)
+		c, err := DecodeOfCase[caseDoc](number, body)
 		if err != nil {
 			return nil, err
 		}
@@ -96,7 +96,7 @@ func (r *Reader) OpenDisplays(ctx context.Context) ([]ops.Shown, error) {
 			return s, err
 		}
 
-		d, err := decodeOfCase[displayDoc](number, body)
+		d, err := DecodeOfCase[displayDoc](number, body)
 		s.Notice = record.Notice{
 			ID:    d.ID,
 			Case:  number,
@@ -135,14 +135,14 @@ func (r *Reader) Begun(ctx context.Context, kind procedure.Kind, names []string)
 		}
 
 		if stage, found := strings.CutSuffix(b.Name, "/1"); found {
-			s, err := decodeOfCase[record.Stage](b.Case, body)
+			s, err := DecodeOfCase[record.Stage](b.Case, body)
 			b.Name = stage
 			b.Title = s.Title
 			b.Since = s.Entered
 			return b, err
 		}
 
-		d, err := decodeOfCase[record.Deadline](b.Case, body)
+		d, err := DecodeOfCase[record.Deadline](b.Case, body)
 		b.Title, b.Since = d.Title, d.Deadline.Anchor
 		return b, err
 	}
@@ -160,7 +160,7 @@ func (r *Reader) Begun(ctx context.Context, kind procedure.Kind, names []string)
 func (r *Reader) FailedChildTasks(ctx context.Context) ([]record.Task, error) {
 	tasks, err := db.Gather(r.db.Read(ctx), "tasks of failed children", scanOfCase[record.Task],
 		`SELECT case_number, body FROM tasks`+
-			r.indexedBy("tasks_failed_child")+` WHERE open = TRUE AND body LIKE `+jsonlike.TaskOfFailedChild)
+			r.db.IndexedBy("tasks_failed_child")+` WHERE open = TRUE AND body LIKE `+jsonlike.TaskOfFailedChild)
 	tasks = slices.DeleteFunc(tasks, func(t record.Task) bool {
 		return !strings.HasSuffix(t.Stage, procedure.ChildFailedSuffix) || t.Parent != ""
 	})

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"gorm.io/gorm"
-	"gorm.io/gorm/clause"
 
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
@@ -16,11 +15,6 @@ import (
 // This file reports how far the open cases of a procedure have come. A "segment" is one part of the progress bar on a
 // case's page, and may cover several stages. A yellow card marks a deadline that is near, and a red card one that has
 // passed.
-
-// bodyMember is the SQL for a text member of a row's JSON body.
-func (r *Reader) bodyMember(name string) clause.Expr {
-	return gorm.Expr("("+r.asJSON("body")+" ->> CAST(? AS TEXT))", name)
-}
 
 // Standings counts by segment the open cases of a procedure that the scope sees, in no order.
 func (r *Reader) Standings(
@@ -58,13 +52,13 @@ func (r *Reader) Positions(
 	result := r.db.Read(ctx).Table("tasks").
 		Where("open = TRUE AND case_number IN (?)", open()).
 		Select("case_number AS number, ? AS stage, (?) AS late",
-			r.bodyMember("stage"), gorm.Expr(late.SQL(), late.Args()...)).
+			r.db.BodyMember("stage"), gorm.Expr(late.SQL(), late.Args()...)).
 		Scan(&tasks)
 	if err := db.ErrorOf(result, "read the stages at which cases stand"); err != nil {
 		return nil, err
 	}
 
 	result = r.db.Read(ctx).Table("waits").Where("open = TRUE AND case_number IN (?)", open()).
-		Select("case_number AS number, ? AS wait", r.bodyMember("what")).Scan(&waits)
+		Select("case_number AS number, ? AS wait", r.db.BodyMember("what")).Scan(&waits)
 	return append(tasks, waits...), db.ErrorOf(result, "read the waits at which cases stand")
 }

@@ -17,7 +17,9 @@ const never = "9223372036854775807"
 // suspensionEvents is the FROM clause of the events that begin and end suspensions. Its condition must be that of the
 // index events_of_suspensions.
 func (r *Reader) suspensionEvents() string {
-	return " FROM events" + r.indexedBy("events_of_suspensions") + " WHERE type IN ('case.suspended', 'case.continued')"
+	return " FROM events" + r.db.IndexedBy(
+		"events_of_suspensions",
+	) + " WHERE type IN ('case.suspended', 'case.continued')"
 }
 
 // suspensions is the FROM clause of all suspensions, aliased s, with the columns case_number, since and until. One
@@ -36,7 +38,7 @@ func (r *Reader) suspendedOn(day calendar.Date) db.Condition {
 // lateSince returns the SQL for the moment from which the task aliased t is late, given the SQL for its deadline. If
 // its holder was late when a suspension began, the lifting has moved that deadline. He is late from the one he missed.
 func (r *Reader) lateSince(due string) string {
-	body := r.asJSON("t.body")
+	body := r.db.AsJSON("t.body")
 	received := r.asMicros("coalesce(" + body + " ->> 'since', " + body + " ->> 'opened_at')")
 	missed := r.asMicros(r.missedDue("t"))
 	return "(CASE WHEN t.case_number NOT IN (SELECT case_number" + r.suspensionEvents() + ") THEN " + due +

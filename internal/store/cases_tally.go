@@ -84,7 +84,7 @@ func (r *Reader) countByPart(s record.Scope, f record.CaseFilter, numbers *gorm.
 func (r *Reader) ComingCases(
 	ctx context.Context, s record.Scope, area string, now time.Time,
 ) ([]record.ComingCase, error) {
-	title := "coalesce(" + r.asJSON("cases.body") + " ->> 'title', '" + damage.Title + "')"
+	title := "coalesce(" + r.db.AsJSON("cases.body") + " ->> 'title', '" + damage.Title + "')"
 	q := ownRows("work.case_number, "+title+", work.due, work.unit", r.comingWork(soonBounds(now)), s, area).
 		And(db.Where("cases.open = TRUE"))
 

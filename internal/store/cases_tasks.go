@@ -26,7 +26,7 @@ func (r *Reader) Task(ctx context.Context, s record.Scope, id string) (record.Ta
 
 // decodeTask decodes a task and fills in the present name of its procedure.
 func (r *Reader) decodeTask(number, body string) (record.Task, error) {
-	t, err := decodeOfCase[record.Task](number, body)
+	t, err := DecodeOfCase[record.Task](number, body)
 	t.KindName = r.KindName(t.Kind)
 	return t, err
 }
@@ -245,7 +245,7 @@ func (r *Reader) limitToAnswered(
 	if few { // CASE keeps the indexes of actors out of the plan
 		c := db.Either(mine)
 		candidates := db.Where("SELECT case_number AS candidate FROM ("+set.SQL()+") AS candidates", set.Args()...)
-		return r.joinByLookup(page, candidates, "candidate", tasksTable, "case_number").
+		return r.db.JoinByLookup(page, candidates, "candidate", tasksTable, "case_number").
 			Where("CASE WHEN "+c.SQL()+" THEN TRUE END", c.Args()...), nil
 	}
 
@@ -314,7 +314,7 @@ func (r *Reader) Copies(
 	}
 
 	page.Items, err = db.Convert(rows, func(row copyRow) (record.Copy, error) {
-		c, err := decodeOfCase[record.Copy](row.CaseNumber, row.Body)
+		c, err := DecodeOfCase[record.Copy](row.CaseNumber, row.Body)
 		if err != nil {
 			c = record.Copy{ID: row.ID, Case: row.CaseNumber, CaseTitle: damage.Title, At: db.Moment(row.At)}
 		}

@@ -83,7 +83,7 @@ func (r *Reader) RecentCases(
 		return nil, nil
 	}
 	recent := r.casesOfKinds(kinds, db.Where("open = FALSE AND changed_at >= ?", db.Micros(since)))
-	q := r.joinByLookup(r.db.Read(ctx), recent, "case_number", casesTable, "number")
+	q := r.db.JoinByLookup(r.db.Read(ctx), recent, "case_number", casesTable, "number")
 	if units != nil {
 		q = q.Where("unit IN ?", units)
 	}
@@ -124,6 +124,6 @@ func (r *Reader) UnfinishedMigrations(ctx context.Context) ([]record.Migration, 
 	states := []record.MigrationState{record.MigrationProposed, record.MigrationRunning}
 	q := r.db.Read(ctx).Model(&definitionMigrationRow{}).
 		Where("? IN ? OR ? IS NOT NULL OR ? IS NOT NULL",
-			r.bodyMember("state"), states, r.bodyMember("arrears"), r.bodyMember("retries"))
+			r.db.BodyMember("state"), states, r.db.BodyMember("arrears"), r.db.BodyMember("retries"))
 	return db.Bodies[record.Migration](q.Order("kind"), "the unfinished migrations")
 }

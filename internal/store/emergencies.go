@@ -14,7 +14,7 @@ import (
 // damaged cases, and the others are returned with it. It implements ops.Emergencies.
 func (r *Reader) Emergencies(ctx context.Context) ([]ops.Emergency, error) {
 	clocks, unread := db.Gather(r.db.Read(ctx), "the periods of emergencies", scanWithCase[record.Deadline],
-		`SELECT cases.number, deadlines.body, cases.body FROM deadlines`+r.indexedBy("deadlines_unstopped")+`
+		`SELECT cases.number, deadlines.body, cases.body FROM deadlines`+r.db.IndexedBy("deadlines_unstopped")+`
 		JOIN cases ON cases.number = deadlines.case_number
 		WHERE deadlines.body NOT LIKE `+jsonlike.DeadlineStopped+`
 			AND deadlines.id = ? AND NOT deadlines.paused AND cases.open = TRUE`, procedure.EmergencyClock)

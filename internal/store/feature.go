@@ -96,12 +96,6 @@ func ReadCases(tx *gorm.DB, numbers []string) (map[string]record.Case, error) {
 	return all, unread
 }
 
-// UnitsUnderPath returns a subquery for the codes of the units whose path begins with prefix, as an indexed range
-// without wildcards.
-func UnitsUnderPath(tx *gorm.DB, prefix string) *gorm.DB {
-	return db.Fresh(tx).Table("units").Select("code").Where("path >= ? AND path < ?", prefix, prefix+string(db.MaxRune))
-}
-
 // Containing limits a query to rows whose search column contains every word of a text.
 func Containing(q *gorm.DB, column, text string) *gorm.DB {
 	for _, word := range record.SearchWords(text) {

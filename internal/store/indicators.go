@@ -66,7 +66,7 @@ func (r *Reader) indicatorQuery(
 	case indicators.Answers:
 		// If a stage was repeated, only the answer of its last round counts. Added signers only advise, so their
 		// answers do not count.
-		body := r.asJSON("t.body")
+		body := r.db.AsJSON("t.body")
 		c := db.Where(
 			"p.what = 'task' AND NOT p.silent AND p.kind = ? AND p.stage = ? AND p.closed >= ? AND p.closed <= ?",
 			kind, src.Stage, dayNumber(first), dayNumber(last),
@@ -98,15 +98,6 @@ func (r *Reader) indicatorQuery(
 	return db.Condition{}, db.Invalid(CodeFilter, "指标来源无效")
 }
 
-// asJSON is the SQL that reads a text column as a JSON object. It is NULL for a damaged one, which would fail the whole
-// query. PostgreSQL 15 cannot test JSON, so there only a text that is cut short counts as damaged.
-func (r *Reader) asJSON(column string) string {
-	if r.db.Postgres() {
-		return "CAST(CASE WHEN right(" + column + ", 1) = '}' THEN " + column + " END AS json)"
-	}
-	return "(CASE WHEN json_valid(" + column + ") THEN " + column + " END)"
-}
-
 // workedOnBy selects the cases that a unit has filed, or in which it has held a task to its end: a case that a street
 // accepts and a community settles is the work of both. Copies and misrouted tasks do not count.
 func (r *Reader) workedOnBy(s record.Scope, unit string) db.Condition {
@@ -115,7 +106,7 @@ func (r *Reader) workedOnBy(s record.Scope, unit string) db.Condition {
 		inOverseenSubtree(s, "cases.unit", unit),
 		db.Where(
 			"EXISTS (SELECT 1 FROM spells w WHERE w.case_number = cases.number AND w.what = 'task' AND w.closed <> ? AND "+
-				worked.SQL()+" AND NOT EXISTS (SELECT 1 FROM tasks m WHERE m.id = w.id AND "+r.asJSON("m.body")+
+				worked.SQL()+" AND NOT EXISTS (SELECT 1 FROM tasks m WHERE m.id = w.id AND "+r.db.AsJSON("m.body")+
 				" ->> 'misrouted' IS NOT NULL))",
 			append([]any{db.Never}, worked.Args()...)...,
 		),
@@ -168,7 +159,7 @@ func (r *Reader) IsSourceInUse(ctx context.Context, src indicators.Source, q ind
 	until := db.Micros(q.Period.Last().End())
 	filed := db.Where("kind = ? AND district = ? AND started_at < ?", string(src.Kind), q.District, until)
 	isUsed := db.Either([]db.Condition{
-		db.Exists(db.Where(casesTable + r.indexedBy("cases_open_kind") + " WHERE open = TRUE").And(filed)),
+		db.Exists(db.Where(casesTable + r.db.IndexedBy("cases_open_kind") + " WHERE open = TRUE").And(filed)),
 		db.Exists(db.Where(r.closedCasesTable() + " WHERE open = FALSE").And(filed)),
 	})
 	if src.Way.OfRegister() {

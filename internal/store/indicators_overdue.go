@@ -87,7 +87,7 @@ func (r *Reader) overdueWithoutAnswer(s record.Scope, src indicators.Source, q i
 		FROM (`+all.SQL()+`) o JOIN cases ON cases.number = o.case_number
 		WHERE NOT EXISTS (SELECT 1 FROM spells p JOIN tasks a ON a.id = p.id
 			WHERE p.case_number = cases.number AND p.stage = ? AND NOT p.silent AND p.closed <= ? AND (p.closed >= ? OR `+
-			r.asJSON("a.body")+` ->> 'answer' IN ?))
+			r.db.AsJSON("a.body")+` ->> 'answer' IN ?))
 		GROUP BY cases.number, cases.unit`,
 		append(
 			all.Args(),
@@ -105,7 +105,7 @@ func (r *Reader) overdueCase(kind procedure.Kind, q indicators.Question) db.Cond
 	if q.Now.Before(q.Period.First.Start()) {
 		return db.Where("1 = 0")
 	}
-	state := r.asJSON("d.body") + " ->> 'state'"
+	state := r.db.AsJSON("d.body") + " ->> 'state'"
 	counts := "(" + state + " = 'running' AND NOT t.paused OR " + state + " <> 'stopped' AND " + r.missedPeriod() +
 		" IS NOT NULL)"
 	return db.Where(
@@ -124,19 +124,19 @@ func (r *Reader) taskDue() string {
 
 // clockDue returns the SQL for the missed or else the present due time of the deadlines row aliased d, in microseconds.
 func (r *Reader) clockDue() string {
-	return r.asMicros("coalesce(" + r.missedPeriod() + ", " + r.asJSON("d.body") + " -> 'deadline' ->> 'due')")
+	return r.asMicros("coalesce(" + r.missedPeriod() + ", " + r.db.AsJSON("d.body") + " -> 'deadline' ->> 'due')")
 }
 
 // missedPeriod returns the SQL for the missed deadline of the clock aliased d, which is NULL unless
 // record.Deadline.HasMissedPeriod.
 func (r *Reader) missedPeriod() string {
-	anchor := r.asMicros(r.asJSON("d.body") + " -> 'deadline' ->> 'anchor'")
+	anchor := r.asMicros(r.db.AsJSON("d.body") + " -> 'deadline' ->> 'anchor'")
 	return "(CASE WHEN " + r.asMicros(r.missedDue("d")) + " > " + anchor + " THEN " + r.missedDue("d") + " END)"
 }
 
 // missedDue returns the SQL for the missed deadline of the task or clock with an alias, which is NULL if it has none.
 func (r *Reader) missedDue(alias string) string {
-	return r.asJSON(alias+".body") + " -> 'missed' ->> 'due'"
+	return r.db.AsJSON(alias+".body") + " -> 'missed' ->> 'due'"
 }
 
 // asMicros returns the SQL that converts a time in JSON to microseconds.

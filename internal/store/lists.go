@@ -6,8 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strconv"
-	"strings"
 
 	"gorm.io/gorm"
 
@@ -18,23 +16,6 @@ import (
 
 // This file stores the versions of each district's list of community work (清单), which says what work may be asked of
 // its communities (neighbourhoods).
-
-// listRow is one version of a district's list. An imported version stores all its items. A version that a case has
-// published stores only the changes to the previous version, and is derived from that case's events.
-type listRow struct {
-	District   string `gorm:"primaryKey"`
-	Year       int    `gorm:"primaryKey;autoIncrement:false"`
-	N          int    `gorm:"primaryKey;autoIncrement:false"`
-	Version    string
-	Base       string
-	Why        string
-	CaseNumber string
-	BroughtBy  string
-	Published  int64
-	Changes    string
-}
-
-func (listRow) TableName() string { return listsTable }
 
 type listItemRow struct {
 	District string `gorm:"primaryKey"`
@@ -56,68 +37,6 @@ type allocationRow struct {
 }
 
 func (allocationRow) TableName() string { return "list_allocations" }
-
-// parseVersion splits a list version such as «2026.3» into year and number.
-func parseVersion(version string) (year, n int, err error) {
-	a, b, ok := strings.Cut(version, ".")
-	year, err1 := strconv.Atoi(a)
-	n, err2 := strconv.Atoi(b)
-	if !ok || err1 != nil || err2 != nil || year < 1 || n < 1 || formatListVersion(year, n) != version {
-		return 0, 0, db.Invalid(CodeVersion, "清单版本 %.40q 无效：应形如 2026.3", version)
-	}
-	return year, n, nil
-}
-
-func formatListVersion(year, n int) string { return fmt.Sprintf("%d.%d", year, n) }
-
-func newListRow(v record.ListVersion, changes []procedure.ListChange) (listRow, error) {
-	year, n, err := parseVersion(v.Version)
-	if err != nil {
-		return listRow{}, err
-	}
-
-	body, err := db.Encode(append([]procedure.ListChange{}, changes...))
-	return listRow{
-		District:   v.District,
-		Year:       year,
-		N:          n,
-		Version:    v.Version,
-		Base:       v.Base,
-		Why:        v.Why,
-		CaseNumber: v.Case,
-		BroughtBy:  v.By,
-		Published:  db.Micros(v.Published),
-		Changes:    body,
-	}, err
-}
-
-func (r listRow) toListVersion() (record.ListVersion, error) {
-	return record.ListVersion{
-		District:  r.District,
-		Version:   r.Version,
-		Base:      r.Base,
-		Why:       r.Why,
-		Case:      r.CaseNumber,
-		By:        r.BroughtBy,
-		Published: db.Moment(r.Published),
-	}, nil
-}
-
-// numberAddedItems returns the changes with numbers for the added items: 2026.3-1 is the first that version 2026.3
-// added. A number depends on the event alone, not on other publications, and is never used twice.
-func numberAddedItems(version string, changes []procedure.ListChange) []procedure.ListChange {
-	changes = slices.Clone(changes)
-	n := 0
-	for i := range changes {
-		if changes[i].Op == "add" && changes[i].Item.No == "" {
-			n++
-			changes[i].Item.No = itemNumber(version, n)
-		}
-	}
-	return changes
-}
-
-func itemNumber(version string, n int) string { return fmt.Sprintf("%s-%d", version, n) }
 
 // listCounter is the prefix under which the table counters numbers the versions of a district's list.
 const listCounter = "list"

@@ -7,6 +7,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/procedure/blocks"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
 )
@@ -96,4 +97,19 @@ func importList(tx *gorm.DB, v record.ListVersion) error {
 		ON CONFLICT (district, prefix, year) DO UPDATE SET n = excluded.n WHERE counters.n < excluded.n`,
 		row.District, listCounter, row.Year, row.N)
 	return db.ErrorOf(result, "count the list")
+}
+
+// newImportNoticeRow returns the row of the public notice that announces an imported list version. The
+// notice has no case.
+func newImportNoticeRow(v record.ListVersion) (noticeRow, error) {
+	n := record.Notice{
+		ID:       v.District + "." + v.Version,
+		District: v.District,
+		Title:    "社区工作清单（" + v.Version + "）",
+		Text:     v.Why,
+		Body:     blocks.Text(v.Why),
+		From:     db.Clean(v.Published),
+		Version:  v.Version,
+	}
+	return newNoticeRow("", n.ID, 0, n)
 }

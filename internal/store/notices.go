@@ -13,55 +13,6 @@ import (
 	"gongzhi/internal/store/visibility"
 )
 
-// noticeRow is a notice: a public announcement made by a case, or by the import of a district's list of community work.
-// While it is public, every official may read it, even without access to the case (see readableNotices).
-type noticeRow struct {
-	CaseNumber    string `gorm:"primaryKey"`
-	ID            string `gorm:"primaryKey"`
-	Seq           int64
-	District      string
-	Version       string
-	Published     int64
-	UntilDay      string
-	ObjectionsDay string
-	Search        string
-	Body          string
-}
-
-func (noticeRow) TableName() string { return noticesTable }
-
-func newNoticeRow(number, id string, seq int64, n record.Notice) (noticeRow, error) {
-	body, err := db.Encode(n)
-	shown := n.Masked()
-	return noticeRow{
-		CaseNumber:    number,
-		ID:            id,
-		Seq:           seq,
-		District:      n.District,
-		Version:       n.Version,
-		Published:     db.Micros(n.From),
-		UntilDay:      n.Until,
-		ObjectionsDay: n.Objections,
-		Search:        SearchText(shown.Title, shown.Text),
-		Body:          body,
-	}, err
-}
-
-// newImportNoticeRow returns the row of the public notice that announces an imported list version. The
-// notice has no case.
-func newImportNoticeRow(v record.ListVersion) (noticeRow, error) {
-	n := record.Notice{
-		ID:       v.District + "." + v.Version,
-		District: v.District,
-		Title:    "社区工作清单（" + v.Version + "）",
-		Text:     v.Why,
-		Body:     blocks.Text(v.Why),
-		From:     db.Clean(v.Published),
-		Version:  v.Version,
-	}
-	return newNoticeRow("", n.ID, 0, n)
-}
-
 // inForce holds for notices that announce no list, or the newest of their district.
 const inForce = `(version = '' OR (district, version) IN (SELECT own.district, own.version FROM list_versions AS own
 	WHERE NOT EXISTS (SELECT 1 FROM list_versions AS later
@@ -195,7 +146,7 @@ func (r *Reader) decodeNotices(ctx context.Context, rows []noticeRow) ([]record.
 	}
 
 	list, err := db.Convert(rows, func(row noticeRow) (record.Notice, error) {
-		n, err := decodeOfCase[record.Notice](row.CaseNumber, row.Body)
+		n, err := DecodeOfCase[record.Notice](row.CaseNumber, row.Body)
 		if err != nil {
 			n, err = record.Notice{ID: row.ID, Case: row.CaseNumber, Title: damage.Title}, damage.Skip(ctx, err)
 		}

@@ -138,12 +138,8 @@ func findStreetOffice(tx *gorm.DB, unit string) (procedure.Holder, error) {
 	return procedure.Holder{}, err
 }
 
-// addMessagesOf collects all messages that an event causes. It does nothing on a nil outbox.
+// addMessagesOf collects all messages that an event causes.
 func (o *outbox) addMessagesOf(f *fold, e procedure.Event) error {
-	if o == nil {
-		return nil
-	}
-
 	task := func(id string) (record.Task, error) {
 		it, err := f.tasks.get(id)
 		if err != nil {

@@ -312,7 +312,8 @@ type derivedChanges struct {
 
 // foldNewEvents applies new events to the projections of their cases in memory, and returns what is to be written.
 func (s *Store) foldNewEvents(tx *gorm.DB, parts []newEvents) (*derivedChanges, error) {
-	before, err := readProjections(tx, parts)
+	heads := db.Map(parts, func(p newEvents) Head { return Head{Case: p.chain.CaseNumber, Seq: p.chain.Head} })
+	before, err := readProjections(tx, heads)
 	if err != nil {
 		return nil, err
 	}
@@ -332,10 +333,9 @@ func (d *derivedChanges) addCase(before projections, part newEvents) error {
 	if err != nil {
 		return err
 	}
-	folded.outbox = &d.outbox
 
 	earlierMessages := len(d.outbox.messages)
-	if err := folded.apply(part.list); err != nil {
+	if err := folded.apply(part.list, d.outbox.addMessagesOf); err != nil {
 		return err
 	}
 	if err := d.outbox.addGist(d.outbox.messages[earlierMessages:], folded.c, part.list); err != nil {

@@ -5,23 +5,12 @@ import (
 	"fmt"
 	"slices"
 
-	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
 	"gongzhi/internal/store/visibility"
 )
 
 // Linked cases (关联办件): a case keeps the numbers of those it has opened, and each of them that of its parent.
-
-type childCase struct {
-	Number string `json:"number"`
-	Ends   bool   `json:"ends,omitempty"` // the child ends if its parent ends early
-}
-
-func foldChildOpened(f *fold, _ procedure.Event, p procedure.Child) error {
-	f.c.Children = append(f.c.Children, childCase{Number: p.Case, Ends: p.Ends})
-	return nil
-}
 
 // Family returns those of a case's parent, children, siblings and reapplications that the scope sees, or
 // nil if it has no links.

@@ -137,7 +137,7 @@ func (r *Reader) VisibleChanges(
 func (r *Reader) VisibleReminders(
 	ctx context.Context, scope record.Scope, after, upTo int64, limit int,
 ) ([]record.Reminder, error) {
-	data := r.asJSON("events.data")
+	data := r.db.AsJSON("events.data")
 	q := db.Where("SELECT tasks.case_number, tasks.body, "+data+" ->> 'rung'"+
 		` FROM changes CROSS JOIN events CROSS JOIN tasks WHERE changes.id > ? AND changes.id <= ? AND changes.type = ?
 		AND events.case_number = changes.case_number AND events.seq = changes.seq AND tasks.id = `+data+" ->> 'task'",

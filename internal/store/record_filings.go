@@ -129,7 +129,7 @@ func readStoredFiling(tx *gorm.DB, number string) (storedFiling, error) {
 	if secret.Valid {
 		row.key = &privateKeyRow{CaseNumber: number, Secret: secret.String, Fields: fields.String}
 	}
-	doc, err := decodeOfCase[caseDoc](number, body)
+	doc, err := DecodeOfCase[caseDoc](number, body)
 	row.amended = doc.Amended
 	return row, err
 }

@@ -31,7 +31,6 @@ type fold struct {
 	lists     []listRow
 	entries   []registerEntryRow
 	spells    map[string]durationRow
-	outbox    *outbox // nil in a rebuild, which sends no messages
 
 	alterations  []alterationRow
 	holdersReset bool                         // holders replace those that are stored
@@ -55,7 +54,7 @@ func newFold(from projections, number string) (*fold, error) {
 		return f, nil
 	}
 	var err error
-	f.c, err = decodeOfCase[caseDoc](number, rows[0].body)
+	f.c, err = DecodeOfCase[caseDoc](number, rows[0].body)
 	return f, err
 }
 
@@ -136,9 +135,9 @@ var handlers = map[procedure.EventType]handler{
 	procedure.ObjectionAnswered: func(*fold, procedure.Event) error { return nil },
 }
 
-// apply folds events into the case's projections in order, and collects their messages. It refuses an
-// unknown type of event.
-func (f *fold) apply(events []procedure.Event) error {
+// apply folds events into the case's projections in order. It refuses an unknown type of event. It calls after, unless
+// that is nil, with the state that each event leaves.
+func (f *fold) apply(events []procedure.Event, after func(*fold, procedure.Event) error) error {
 	for _, e := range events {
 		h, ok := handlers[e.Type]
 		if !ok {
@@ -156,8 +155,10 @@ func (f *fold) apply(events []procedure.Event) error {
 		if err := f.foldWithLateness(e, h); err != nil {
 			return err
 		}
-		if err := f.outbox.addMessagesOf(f, e); err != nil {
-			return err
+		if after != nil {
+			if err := after(f, e); err != nil {
+				return err
+			}
 		}
 
 		f.c.Seq = e.Seq

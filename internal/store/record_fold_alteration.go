@@ -1,8 +1,11 @@
 package store
 
 import (
+	"gorm.io/gorm"
+
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
+	"gongzhi/internal/store/db"
 )
 
 // This file finds the events that alter a case after the fact, which auditors can list: corrections, and answers and
@@ -76,5 +79,58 @@ func examineAnswer(f *fold, e procedure.Event, p procedure.Answered) error {
 	if p.Happened != nil {
 		f.noteAlteration(e, record.AlteredByEarlierDay)
 	}
+	return nil
+}
+
+// alterationsMatching returns the table and the WHERE clause of the rows that f selects. They have the
+// column case_number.
+func alterationsMatching(f record.AlterationFilter) db.Condition {
+	if f.How == record.AlteredPayment {
+		return db.Where("warned_payments WHERE case_number <> ''").And(daysMatching(f))
+	}
+	return db.Where("alterations WHERE how = ?", string(f.How)).And(daysMatching(f))
+}
+
+// daysMatching returns the condition that the column day is in the period of f.
+func daysMatching(f record.AlterationFilter) db.Condition {
+	c := db.Where("1 = 1")
+	if !f.From.IsZero() {
+		c = c.And(db.Where("day >= ?", dayNumber(f.From)))
+	}
+	if !f.To.IsZero() {
+		c = c.And(db.Where("day <= ?", dayNumber(f.To)))
+	}
+	return c
+}
+
+// alteredCases returns a query for the numbers of the cases that f selects, in the column case_number.
+func alteredCases(f record.AlterationFilter) db.Condition {
+	c := alterationsMatching(f)
+	return db.Where("SELECT DISTINCT case_number FROM "+c.SQL(), c.Args()...)
+}
+
+// saveAlterations writes the new rows, and then deletes the retracted ones.
+func saveAlterations(tx *gorm.DB, rows []alterationRow) error {
+	var noted, retracted []alterationRow
+	for _, row := range rows {
+		if row.isRetracted {
+			retracted = append(retracted, row)
+		} else {
+			noted = append(noted, row)
+		}
+	}
+
+	if err := db.Upsert(tx, noted, "case_number", "seq", "how"); err != nil {
+		return err
+	}
+
+	for _, row := range retracted {
+		err := tx.Exec("DELETE FROM alterations WHERE case_number = ? AND seq = ? AND how = ?",
+			row.CaseNumber, row.Seq, row.How).Error
+		if err != nil {
+			return err
+		}
+	}
+
 	return nil
 }

@@ -346,3 +346,13 @@ func foldListPublished(f *fold, e procedure.Event, p procedure.Published) error 
 func errUnknownReference(e procedure.Event, what, name string) error {
 	return db.Invalid(CodeReference, "记录第 %d 项（%s）所指的%s %.80q 不存在", e.Seq, e.Type, what, name)
 }
+
+type childCase struct {
+	Number string `json:"number"`
+	Ends   bool   `json:"ends,omitempty"` // the child ends if its parent ends early
+}
+
+func foldChildOpened(f *fold, _ procedure.Event, p procedure.Child) error {
+	f.c.Children = append(f.c.Children, childCase{Number: p.Case, Ends: p.Ends})
+	return nil
+}

@@ -9,6 +9,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongzhi/internal/cases/damage"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
@@ -47,87 +48,6 @@ type storedCell struct {
 }
 
 func (registerEntryRow) TableName() string { return entriesTable }
-
-// completeRegisterEntry sets e.Fields to the current form's values for the register's columns, without the private
-// ones, and a digest of the key field. before holds the events that precede e in the same append.
-func (s *Store) completeRegisterEntry(tx *gorm.DB, e *procedure.Event, before []procedure.Event) error {
-	var p procedure.Registered
-	if json.Unmarshal(e.Data, &p) != nil { // the fold refuses it
-		return nil
-	}
-
-	opened, err := s.formOfEntry(tx, e.Case, p, before)
-	if opened == nil || err != nil {
-		return err
-	}
-	form, err := db.Decode[map[string]json.RawMessage](string(opened))
-	if err != nil {
-		return fmt.Errorf("the application of %s: %w", e.Case, err)
-	}
-
-	p.Resolve(form)
-	if err := addPeople(tx, e.Case, p, before, form); err != nil {
-		return err
-	}
-
-	values := map[string]json.RawMessage{}
-	for _, c := range p.Columns {
-		if v := form[c.Field]; !c.Private && normalValue(v) != "" {
-			values[c.Field] = v
-		}
-	}
-
-	if number := documentNumber(form[p.KeyField]); number != "" {
-		digest, err := s.keyDigester(tx, p.Register)
-		if err != nil {
-			return err
-		}
-		values[keyMember] = digest(number)
-	} else if err := s.keepErasedKey(tx, e.Case, p, values); err != nil {
-		return err
-	}
-
-	e.Fields, err = json.Marshal(values)
-	return err
-}
-
-// addPeople adds to form the values of the columns that name people: case.filer, and a+b.approver for
-// the stages a and b.
-func addPeople(
-	tx *gorm.DB, number string, p procedure.Registered, before []procedure.Event, form map[string]json.RawMessage,
-) error {
-	for _, c := range p.Columns {
-		stages, role, isPerson := strings.Cut(c.Field, ".")
-		if !isPerson {
-			continue
-		}
-
-		events, err := readEarlierEvents(tx, number, before, procedure.CaseStarted, procedure.TaskAnswered,
-			procedure.TaskReopened, procedure.StageLeft)
-		if err != nil {
-			return err
-		}
-
-		events = slices.DeleteFunc(events, func(e procedure.Event) bool {
-			return p.Replaces != 0 && e.Seq > p.Replaces
-		})
-
-		var names []string
-		for stage := range strings.SplitSeq(stages, "+") {
-			for _, a := range record.DecisiveAnswers(events, stage, nil) {
-				if a.Event.Actor.IsStaff() {
-					names = record.AppendOnce(names, a.Event.Actor.Name)
-				}
-			}
-		}
-
-		if role == "filer" && len(events) > 0 {
-			names = []string{events[0].Actor.Name}
-		}
-		form[c.Field], _ = json.Marshal(strings.Join(names, "、")) // a string cannot fail
-	}
-	return nil
-}
 
 // normalValue returns a form value as the text that is compared and searched. It is empty for a field that
 // was not filled in.
@@ -281,4 +201,86 @@ func saveEntries(tx *gorm.DB, entries []registerEntryRow) error {
 // unsearchableTypes are stored in another form than they are shown, so a search would find what is not on the screen.
 var unsearchableTypes = []procedure.FieldType{
 	procedure.FieldMoney, procedure.FieldYes, procedure.FieldUnit, procedure.FieldUnits,
+}
+
+// source returns the number of the case that wrote the entry, or importedLabel for an imported entry.
+func (e registerEntryRow) source() string {
+	if e.ImportedBy != "" {
+		return importedLabel
+	}
+	return e.CaseNumber
+}
+
+// applyTo merges the entry into a row. Cells that the entry lacks stay as they were: not every procedure asks
+// for every column.
+func (e registerEntryRow) applyTo(row *record.RegisterRow) error {
+	row.ID = e.RowID
+	row.Unit = e.Unit
+	cells, err := DecodeOfCase[[]storedCell](e.CaseNumber, e.Body)
+	if err != nil {
+		row.State = damage.Title
+		row.Entries = append(row.Entries, record.RegisterEntry{Case: e.source(), At: db.Moment(e.At), State: row.State})
+		return err
+	}
+
+	row.Name = cells[0].RegisterCell
+	entry := record.RegisterEntry{Case: e.source(), ImportedBy: e.ImportedBy, At: db.Moment(e.At), State: e.State}
+	for _, stored := range cells[1:] {
+		cell := stored.RegisterCell
+		if cell.Private {
+			row.Private = append(row.Private, record.PrivateCell{
+				RegisterColumn: cell.RegisterColumn,
+				Case:           e.CaseNumber,
+				Field:          stored.Field,
+			})
+			row.Cells = slices.DeleteFunc(row.Cells, func(c record.RegisterCell) bool { return c.Title == cell.Title })
+			continue
+		}
+
+		i := slices.IndexFunc(row.Cells, func(c record.RegisterCell) bool { return c.Title == cell.Title })
+		if i < 0 {
+			row.Cells = append(row.Cells, cell)
+			continue
+		}
+
+		if normalValue(row.Cells[i].Value) != normalValue(cell.Value) {
+			entry.Replaced = append(entry.Replaced, [2]record.RegisterCell{row.Cells[i], cell})
+		}
+		row.Cells[i] = cell
+	}
+
+	row.State = cmp.Or(e.State, row.State)
+	row.Entries = append(row.Entries, entry)
+	return nil
+}
+
+// importedLabel is shown in place of the case number of an imported entry.
+const importedLabel = "导入"
+
+// readersColumn returns the value of the column readers: «district», «case», or the roles of the named posts,
+// each between commas.
+func readersColumn(p procedure.Registered) string {
+	if p.Readers != procedure.ReadersPosts {
+		return string(p.Readers)
+	}
+	var b strings.Builder
+	for _, role := range p.Posts {
+		b.WriteString("," + string(role))
+	}
+	return b.String() + ","
+}
+
+// keyMember holds the digest of the key among the fields of an event. No field can have this name.
+const keyMember = "#key"
+
+// rowKey returns the key that groups entries into a register row: "" if the register groups by name, else the digest of
+// the key field or, without one, a key made from the case number, which gives the entry a row of its own.
+func rowKey(p procedure.Registered, number string, values map[string]json.RawMessage) string {
+	switch {
+	case p.Key == procedure.KeyName:
+		return ""
+	case p.Key == procedure.KeyField && values[keyMember] != nil:
+		return "field " + normalValue(values[keyMember])
+	}
+	return strings.TrimSpace(strings.Join([]string{"case", number, p.Columns[0].Field, p.Set.Unit, p.Set.Period}, " "))
 }

@@ -30,29 +30,36 @@ func foldCaseJoined(f *fold, e procedure.Event, p procedure.Joined) error {
 	return nil
 }
 
-// reroute applies a correction that names another community, which then sees the case, or that makes the case a
-// complaint, which is then hidden from a.KeptFrom. It marks all tasks as misrouted, and moves a resident's case (not a
-// clerk's) to that community or the district.
+// reroute applies a new form that shows the case to belong elsewhere. It does nothing for any other form.
 func (f *fold) reroute(a procedure.Amends) error {
-	unit := a.Community
 	switch {
-	case a.KeptFrom != "":
-		unit = f.c.District
+	case a.KeptFrom != "": // it has become a complaint about that unit, and is the district's to handle
 		f.hideFromUnit(a.KeptFrom)
-	case unit != "":
-		f.addHolder(procedure.Holder{Unit: unit, Role: procedure.Resident})
+		f.moveResidentsCase(f.c.District)
+	case a.Community != "": // it concerns another community, which now sees it
+		f.addHolder(procedure.Holder{Unit: a.Community, Role: procedure.Resident})
+		f.moveResidentsCase(a.Community)
 	default:
 		return nil
 	}
 
+	return f.markTasksMisrouted()
+}
+
+// moveResidentsCase files a resident's case under another unit. A clerk's case stays with the clerk's unit.
+func (f *fold) moveResidentsCase(unit string) {
 	if f.c.InitiatorRole == procedure.Resident {
 		f.c.Unit = unit
 	}
+}
+
+// markTasksMisrouted marks all tasks so far, so that the case does not count as work of their units.
+func (f *fold) markTasksMisrouted() error {
 	tasks, err := f.tasks.allItems()
 	for _, it := range tasks {
-		it.value.Misrouted, it.dirty = true, true
+		it.value.Misrouted = true
+		it.dirty = true
 	}
-
 	return err
 }
 

@@ -48,16 +48,22 @@ const (
 		UNION ALL SELECT 'deadlines', case_number, id, seq, body FROM deadlines WHERE case_number IN ? AND paused`
 )
 
-// readProjections reads the projections of the cases in parts. Of a long case (longRecord) it reads only what
+// Head is a case with the sequence number of the last event in its log.
+type Head struct {
+	Case string
+	Seq  int64
+}
+
+// readProjections reads the projections of some cases. Of a long case (longRecord) it reads only what
 // selectCurrentRows selects.
-func readProjections(tx *gorm.DB, parts []newEvents) (projections, error) {
+func readProjections(tx *gorm.DB, heads []Head) (projections, error) {
 	from := projections{rows: map[[2]string][]storedRow{}, tx: tx}
 	var short []string
-	for _, p := range parts {
-		if p.chain.Head > longRecord {
-			from.long = append(from.long, p.chain.CaseNumber)
+	for _, head := range heads {
+		if head.Seq > longRecord {
+			from.long = append(from.long, head.Case)
 		} else {
-			short = append(short, p.chain.CaseNumber)
+			short = append(short, head.Case)
 		}
 	}
 	if err := from.read(selectAllRows, short); err != nil {
@@ -141,7 +147,7 @@ func (s *shelf[V]) loadedItems() (map[string]*item[V], error) {
 		if s.items[row.key] != nil {
 			continue
 		}
-		value, err := decodeOfCase[V](s.number, row.body)
+		value, err := DecodeOfCase[V](s.number, row.body)
 		if err != nil {
 			return nil, err
 		}

@@ -61,7 +61,7 @@ func (o *outbox) reportIrregular(f *fold, entries []irregularEntry) error {
 }
 
 // noteStoredIrregular lists a case that is folded from scratch as reportIrregular has listed it.
-func (f *fold) noteStoredIrregular(tx *gorm.DB) error {
+func noteStoredIrregular(tx *gorm.DB, f *fold) error {
 	answers, err := readDoubtedAnswers(tx, f.number)
 	for _, answer := range answers {
 		for _, how := range alterationsOf(answer.Warnings) {

@@ -184,7 +184,7 @@ func refold(tx *gorm.DB, number string, w *rowset) (int64, error) {
 	if err != nil {
 		return 0, err
 	}
-	if err := f.noteStoredIrregular(tx); err != nil {
+	if err := noteStoredIrregular(tx, f); err != nil {
 		return 0, err
 	}
 	return f.c.Seq, f.collectRows(w)
@@ -200,7 +200,7 @@ func foldFromScratch(tx *gorm.DB, number string) (*fold, error) {
 	if err != nil {
 		return nil, err
 	}
-	return f, damage.Of(number, f.apply(list))
+	return f, damage.Of(number, f.apply(list, nil))
 }
 
 // refoldInBatches folds cases from scratch, and passes the rows of each batch to save, in one transaction for each.

@@ -54,11 +54,6 @@ func (s *Store) completeEvents(tx *gorm.DB, parts []newEvents) error {
 	return nil
 }
 
-// writesOwnItem reports whether a change of the list adds or corrects the work that the case itself has applied for.
-func writesOwnItem(c procedure.ListChange, number string) bool {
-	return c.Op != "remove" && c.Item.Case == number
-}
-
 // intakeOf returns the intake of a case's built-in procedure. It is zero for a definition, or if no event (stored or in
 // before) starts it.
 func (s *Store) intakeOf(tx *gorm.DB, number string, before []procedure.Event) (procedure.Intake, error) {

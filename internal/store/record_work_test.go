@@ -37,7 +37,10 @@ func TestPayloadsChangeOnlyThroughAddToPayload(t *testing.T) {
 	names, err := filepath.Glob("*.go")
 	require.NoError(t, err)
 	require.Contains(t, names, "record_work.go")
-	for _, name := range names {
+	below, err := filepath.Glob("*/*.go")
+	require.NoError(t, err)
+
+	for _, name := range append(names, below...) {
 		if !strings.HasSuffix(name, "_test.go") {
 			require.Empty(t, payloadWrites(t, name, nil), "declare the member, and set it with Event.AddToPayload")
 		}

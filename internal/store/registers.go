@@ -1,7 +1,6 @@
 package store
 
 import (
-	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -230,57 +229,6 @@ func assembleRegisterRows(q *gorm.DB, ids []string) ([]record.RegisterRow, error
 		}
 	}
 	return rows, nil
-}
-
-// source returns the number of the case that wrote the entry, or importedLabel for an imported entry.
-func (e registerEntryRow) source() string {
-	if e.ImportedBy != "" {
-		return importedLabel
-	}
-	return e.CaseNumber
-}
-
-// applyTo merges the entry into a row. Cells that the entry lacks stay as they were: not every procedure asks
-// for every column.
-func (e registerEntryRow) applyTo(row *record.RegisterRow) error {
-	row.ID = e.RowID
-	row.Unit = e.Unit
-	cells, err := decodeOfCase[[]storedCell](e.CaseNumber, e.Body)
-	if err != nil {
-		row.State = damage.Title
-		row.Entries = append(row.Entries, record.RegisterEntry{Case: e.source(), At: db.Moment(e.At), State: row.State})
-		return err
-	}
-
-	row.Name = cells[0].RegisterCell
-	entry := record.RegisterEntry{Case: e.source(), ImportedBy: e.ImportedBy, At: db.Moment(e.At), State: e.State}
-	for _, stored := range cells[1:] {
-		cell := stored.RegisterCell
-		if cell.Private {
-			row.Private = append(row.Private, record.PrivateCell{
-				RegisterColumn: cell.RegisterColumn,
-				Case:           e.CaseNumber,
-				Field:          stored.Field,
-			})
-			row.Cells = slices.DeleteFunc(row.Cells, func(c record.RegisterCell) bool { return c.Title == cell.Title })
-			continue
-		}
-
-		i := slices.IndexFunc(row.Cells, func(c record.RegisterCell) bool { return c.Title == cell.Title })
-		if i < 0 {
-			row.Cells = append(row.Cells, cell)
-			continue
-		}
-
-		if normalValue(row.Cells[i].Value) != normalValue(cell.Value) {
-			entry.Replaced = append(entry.Replaced, [2]record.RegisterCell{row.Cells[i], cell})
-		}
-		row.Cells[i] = cell
-	}
-
-	row.State = cmp.Or(e.State, row.State)
-	row.Entries = append(row.Entries, entry)
-	return nil
 }
 
 // fillCaseTitles sets the case's title on those entries of some rows whose case the scope sees.

@@ -19,9 +19,6 @@ import (
 // as an entry with the ID of its import in place of a case number. It comes from no event, so a rebuild from the event
 // log leaves it alone.
 
-// importedLabel is shown in place of the case number of an imported entry.
-const importedLabel = "导入"
-
 type registerImportRow struct {
 	ID          string `gorm:"primaryKey"`
 	Register    string

@@ -52,19 +52,6 @@ func isOverseenWork(s record.Scope, column, ofKinds, unit string) db.Condition {
 	return db.Either(list).And(inSubtree(column, unit))
 }
 
-// inSubtree is the condition that a column names a unit or one below it. The empty unit selects all.
-func inSubtree(column, unit string) db.Condition {
-	if unit == "" {
-		return db.Where("1 = 1")
-	}
-	return db.Where(
-		column+` IN (SELECT u.code FROM units u
-		JOIN units root ON root.code = ? AND u.path >= root.path AND u.path < root.path || ?)`,
-		unit,
-		string(db.MaxRune),
-	)
-}
-
 func inOverseenSubtree(s record.Scope, column, unit string) db.Condition {
 	return inOverseenUnits(s, column).And(inSubtree(column, unit))
 }

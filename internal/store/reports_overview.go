@@ -253,16 +253,16 @@ func (r *Reader) readAgenda(tx *gorm.DB, s record.Scope, f record.OverviewFilter
 	from, to := soonBounds(f.Now)
 	seen := visibility.To(s, casesTable, "number")
 	visible := db.Fresh(tx).Table(casesTable).
-		Select("coalesce(?, ?)", r.bodyMember("title"), damage.Title).
+		Select("coalesce(?, ?)", r.db.BodyMember("title"), damage.Title).
 		Where("cases.number = coming.case_number AND cases.open = TRUE AND "+r.isRunning("coming.case_number")).
 		Where(seen.SQL(), seen.Args()...)
 
 	tasks := db.Where("SELECT case_number, due AS at, ? AS what FROM tasks WHERE open AND due > ? AND due <= ?",
-		r.bodyMember("title"), from, to).And(isOwnWork(s, "holder_unit", "tasks.case_number", f.Area))
+		r.db.BodyMember("title"), from, to).And(isOwnWork(s, "holder_unit", "tasks.case_number", f.Area))
 	filed := db.Where("cases AS filed WHERE filed.number = waits.case_number").
 		And(isOwnWork(s, "filed.unit", "filed.number", f.Area)).And(r.isNotIdle())
 	waits := db.Where("SELECT case_number, until, ? FROM waits WHERE open = TRUE AND until > ? AND until <= ?",
-		r.bodyMember("for"), from, to).And(db.Exists(filed))
+		r.db.BodyMember("for"), from, to).And(db.Exists(filed))
 
 	var rows []struct {
 		CaseNumber, What, Title string

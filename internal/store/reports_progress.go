@@ -27,7 +27,10 @@ func (r *Reader) CaseHeads(
 ) ([]record.CaseHead, error) {
 	const columns = "SELECT number, (SELECT hash FROM chains WHERE case_number = cases.number), " + isSettled + " FROM "
 	visible := visibility.To(s, casesTable, "number")
-	open := db.Where(columns+casesTable+r.indexedBy("cases_open_kind")+" WHERE open = TRUE AND kind = ?", string(kind))
+	open := db.Where(
+		columns+casesTable+r.db.IndexedBy("cases_open_kind")+" WHERE open = TRUE AND kind = ?",
+		string(kind),
+	)
 	closed := db.Where(columns+r.closedCasesTable()+" WHERE open = FALSE AND kind = ? AND changed_at >= ?",
 		string(kind), db.Micros(since))
 	query := db.UnionAll(open.And(visible), closed.And(visible))
@@ -124,7 +127,7 @@ func (p progressReader) readTasks(numbers, stages []string) error {
 	for _, stage := range stages {
 		wanted = append(wanted, mentionsStage(stage))
 	}
-	table := tasksTable + p.indexedBy("tasks_case")
+	table := tasksTable + p.db.IndexedBy("tasks_case")
 	query := db.Where("SELECT case_number, body FROM "+table+" WHERE case_number IN ?", numbers).And(db.Either(wanted))
 
 	inOrder := db.Where(query.SQL()+" ORDER BY case_number, opened_seq", query.Args()...)

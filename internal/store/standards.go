@@ -18,7 +18,7 @@ func (r *Reader) RunningOnVersions(
 ) (numbers []string, err error) {
 	err = r.db.Read(ctx).Table(casesTable).
 		Where("open = TRUE AND kind = ?", string(kind)).
-		Where("CAST(? AS INTEGER) IN ?", r.bodyMember("version"), versions).
+		Where("CAST(? AS INTEGER) IN ?", r.db.BodyMember("version"), versions).
 		Order("number").
 		Pluck("number", &numbers).Error
 	return numbers, err

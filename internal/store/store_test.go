@@ -117,11 +117,11 @@ func TestReaderOfSQLiteCannotWrite(t *testing.T) {
 	require.NoError(t, s.SaveSetting(t.Context(), "x", "y"))
 }
 
-// TestEveryEventIsFolded: each kind of event that procedure declares has a function that folds it, and the case that
-// the rebuild is tested with has each of them.
+// TestEveryEventIsFolded: the suite appends each kind of event that procedure declares, and the fold refuses a kind
+// that it does not know.
 func TestEveryEventIsFolded(t *testing.T) {
 	t.Parallel()
-	handled, used := store.Handled(), map[procedure.EventType]bool{}
+	used := map[procedure.EventType]bool{}
 	for _, e := range storetest.Full("N").Events {
 		used[e.Type] = true
 	}
@@ -130,7 +130,6 @@ func TestEveryEventIsFolded(t *testing.T) {
 	}
 	declared := declaredEvents(t)
 	require.Greater(t, len(declared), 20)
-	require.Equal(t, declared, handled)
 	require.Equal(t, declared, used)
 }
 

@@ -1,38 +1,19 @@
 package store
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"gorm.io/gorm"
 
-	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
 )
-
-// UnitRow stores a record.Unit, a node in the tree of city, districts, departments, streets and communities. If two
-// units of a district have the same name, Name includes a qualifier, so that every query tells them apart.
-type UnitRow struct {
-	Code       string `gorm:"primaryKey"`
-	Name       string
-	OwnName    string
-	Level      string
-	Parent     string
-	Path       string
-	District   string
-	Disabled   bool
-	MergedInto string
-	Former     string // the earlier names and paths, as JSON of []record.FormerUnit; empty if there are none
-	Joined     bool
-}
-
-func (UnitRow) TableName() string { return "units" }
 
 func newUnitRow(u record.Unit) (row UnitRow, err error) {
 	row = UnitRow{
@@ -51,37 +32,6 @@ func newUnitRow(u record.Unit) (row UnitRow, err error) {
 		row.Former, err = db.Encode(u.Former)
 	}
 	return row, err
-}
-
-func (r UnitRow) unit() (u record.Unit, err error) {
-	u = record.Unit{
-		Code:       r.Code,
-		Name:       r.Name,
-		OwnName:    r.OwnName,
-		Level:      procedure.Level(r.Level),
-		Parent:     r.Parent,
-		Path:       r.Path,
-		District:   r.District,
-		Disabled:   r.Disabled,
-		MergedInto: r.MergedInto,
-		Joined:     r.Joined,
-	}
-	if r.Former != "" {
-		u.Former, err = db.Decode[[]record.FormerUnit](r.Former)
-	}
-	return u, err
-}
-
-// plainName returns the unit's name without the qualifier that tells it from namesakes.
-func (r UnitRow) plainName() string { return cmp.Or(r.OwnName, r.Name) }
-
-// nameInCase returns the unit's name in a case: its present name, or the one that it had when the case was closed.
-func (r UnitRow) nameInCase(closed *time.Time) (string, error) {
-	if closed == nil || r.Former == "" {
-		return r.Name, nil
-	}
-	u, err := r.unit()
-	return u.NameAt(*closed), err
 }
 
 // SaveUnit adds or replaces a unit. It is PutUnit in a transaction of its own.
@@ -266,21 +216,6 @@ func (r *Reader) Unit(ctx context.Context, code string) (record.Unit, error) {
 		UnitRow.unit)
 }
 
-// UnitsByCode reads some units; unknown ones are left out.
-func UnitsByCode(tx *gorm.DB, codes []string) (map[string]UnitRow, error) {
-	units := map[string]UnitRow{}
-	for part := range slices.Chunk(slices.Compact(slices.Sorted(slices.Values(codes))), 500) {
-		var rows []UnitRow
-		if err := db.Fresh(tx).Where("code IN ?", part).Find(&rows).Error; err != nil {
-			return nil, fmt.Errorf("read units: %w", err)
-		}
-		for _, row := range rows {
-			units[row.Code] = row
-		}
-	}
-	return units, nil
-}
-
 // inDistrict selects the rows whose column names a district, or a street that was its own district and has joined that
 // one. The district may be given by the code of such a street.
 func inDistrict(column, district string) db.Condition {
@@ -328,4 +263,12 @@ func formerPaths(tx *gorm.DB, area string) (paths []string, err error) {
 		}
 	}
 	return paths, err
+}
+
+// isValidPath reports whether a path has the form «/T/XW/»: unit codes between single slashes.
+func isValidPath(path string) bool {
+	return len(path) > 2 &&
+		strings.HasPrefix(path, "/") &&
+		strings.HasSuffix(path, "/") &&
+		!strings.Contains(path, "//")
 }

@@ -301,7 +301,7 @@ func (f *flow) constant(text ast.Expr) bool {
 // madeOf are functions, by their package, whose result is made of their first argument.
 var madeOf = map[string][]string{
 	"strings":                            {"Repeat", "TrimSuffix", "TrimPrefix"},
-	"gongzhi/internal/store/db":          {"Repeated"},
+	"gongzhi/internal/store/db":          {"Repeated", "IndexedBy", "AsJSON"},
 	"gongzhi/internal/store/peoplestore": {"Confers"}, // sqlWrappers checks its other arguments
 }
 

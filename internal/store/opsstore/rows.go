@@ -26,7 +26,7 @@ func (s *Store) TasksByID(ctx context.Context, ids []string) (map[string]record.
 		if err := rows.Scan(&number, &body); err != nil {
 			return record.Task{}, err
 		}
-		return store.DecodeTask(number, body)
+		return store.DecodeOfCase[record.Task](number, body)
 	}
 
 	all := make(map[string]record.Task, len(ids))

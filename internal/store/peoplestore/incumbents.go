@@ -61,7 +61,7 @@ func (r *Reader) UnmannedTasks(ctx context.Context, day string) ([]ops.UnmannedT
 		if err := rows.Scan(&number, &body, &t.Disabled, &t.District, &t.Path); err != nil {
 			return t, err
 		}
-		t.Task, err = store.DecodeTask(number, body)
+		t.Task, err = store.DecodeOfCase[record.Task](number, body)
 		return t, err
 	}
 

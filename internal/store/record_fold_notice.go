@@ -1,0 +1,40 @@
+package store
+
+import (
+	"gongzhi/internal/record"
+	"gongzhi/internal/store/db"
+)
+
+// noticeRow is a notice: a public announcement made by a case, or by the import of a district's list of community work.
+// While it is public, every official may read it, even without access to the case (see readableNotices).
+type noticeRow struct {
+	CaseNumber    string `gorm:"primaryKey"`
+	ID            string `gorm:"primaryKey"`
+	Seq           int64
+	District      string
+	Version       string
+	Published     int64
+	UntilDay      string
+	ObjectionsDay string
+	Search        string
+	Body          string
+}
+
+func (noticeRow) TableName() string { return noticesTable }
+
+func newNoticeRow(number, id string, seq int64, n record.Notice) (noticeRow, error) {
+	body, err := db.Encode(n)
+	shown := n.Masked()
+	return noticeRow{
+		CaseNumber:    number,
+		ID:            id,
+		Seq:           seq,
+		District:      n.District,
+		Version:       n.Version,
+		Published:     db.Micros(n.From),
+		UntilDay:      n.Until,
+		ObjectionsDay: n.Objections,
+		Search:        SearchText(shown.Title, shown.Text),
+		Body:          body,
+	}, err
+}

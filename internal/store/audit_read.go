@@ -96,10 +96,10 @@ func limitToAreaAndThing(q *gorm.DB, f record.AuditFilter) (*gorm.DB, error) {
 // selectCasesWithText returns a query for the numbers of a scope's cases that have a text in their number, title,
 // applicant or the form's fields that are not private.
 func selectCasesWithText(tx *gorm.DB, s record.Scope, text string) *gorm.DB {
-	inForm := Containing(db.Fresh(tx).Table(wordsTable).Select("case_number"), "words", text)
-	q := db.Fresh(tx).Table(casesTable).Select("number").
+	inForm := Containing(db.Fresh(tx).Table(WordsTable).Select("case_number"), "words", text)
+	q := db.Fresh(tx).Table(CasesTable).Select("number").
 		Where(Containing(db.Fresh(tx), "search", text).Or("number IN (?)", inForm))
-	return visibility.LimitToScope(q, s, casesTable, "number")
+	return visibility.LimitToScope(q, s, CasesTable, "number")
 }
 
 // findExportsOf returns the numbers of those exports among entries that held a case of the query cases. With a limit it

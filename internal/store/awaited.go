@@ -258,7 +258,7 @@ func (l *itemList) addWaits(ctx context.Context) error {
 	}
 
 	for _, w := range waits {
-		if completeLegacyWait(w.value).Outside {
+		if CompleteLegacyWait(w.value).Outside {
 			continue
 		}
 		planner, err := l.plannerOf(ctx, w.kase.Unit)
@@ -309,9 +309,9 @@ func (l *itemList) addPauses(ctx context.Context) error {
 
 // addSuspensions adds the cases that have been suspended longer than expected.
 func (l *itemList) addSuspensions(ctx context.Context) error {
-	cases, unread := db.Gather(l.reader.db.Read(ctx), "suspended cases", scanOfCase[record.Case],
+	cases, unread := db.Gather(l.reader.db.Read(ctx), "suspended cases", ScanOfCase[record.Case],
 		`SELECT number, body FROM cases`+l.reader.db.IndexedBy("cases_suspended")+
-			` WHERE cases.open = TRUE AND `+suspendedCase)
+			` WHERE cases.open = TRUE AND `+SuspendedCase)
 	if err := each.IgnoreBadItems(unread); err != nil {
 		return err
 	}

@@ -79,7 +79,7 @@ func (r *Reader) excludeOptionalTasks(ctx context.Context, cases []record.Case) 
 			return open.Optional(procedures[c.Number], t)
 		})
 		if len(required) < len(open.Tasks) {
-			summarizeTasks(&cases[i], required)
+			SummarizeTasks(&cases[i], required)
 		}
 	}
 
@@ -214,7 +214,7 @@ func (e *expectations) mayBeLate(ctx context.Context, by time.Time) (db.Conditio
 	for _, p := range e.reader.published.compiled { // a definition cannot declare NoLaterThan
 		for _, stage := range p.Stages {
 			if stage.NoLaterThan != "" {
-				either = append(either, mentionsStage(stage.Name))
+				either = append(either, MentionsStage(stage.Name))
 			}
 		}
 	}
@@ -270,9 +270,9 @@ const casesPerQuery = 500
 // readCases caches in e.open the open tasks and waits of the cases, and their ended tasks of stages. It skips
 // cases already cached, and damaged tasks, which the sweep reports.
 func (e *expectations) readCases(ctx context.Context, numbers, stages []string) error {
-	wanted := db.Where(stillOpen)
+	wanted := db.Where(StillOpen)
 	if len(stages) > 0 {
-		wanted = db.Either(append(db.Map(stages, mentionsStage), wanted))
+		wanted = db.Either(append(db.Map(stages, MentionsStage), wanted))
 	}
 	numbers = slices.DeleteFunc(slices.Compact(slices.Sorted(slices.Values(numbers))), func(number string) bool {
 		_, read := e.open[number]
@@ -280,11 +280,11 @@ func (e *expectations) readCases(ctx context.Context, numbers, stages []string) 
 	})
 
 	for some := range slices.Chunk(numbers, casesPerQuery) {
-		q := e.reader.db.Read(ctx).Model(&taskRow{}).
+		q := e.reader.db.Read(ctx).Model(&TaskRow{}).
 			Select("case_number, body").
 			Where("case_number IN ?", some).
 			Where(wanted.SQL(), wanted.Args()...)
-		tasks, err := listOfCases[record.Task](q.Order("case_number, opened_seq"), "the tasks of the cases")
+		tasks, err := ListOfCases[record.Task](q.Order("case_number, opened_seq"), "the tasks of the cases")
 		if err := each.IgnoreBadItems(err); err != nil {
 			return err
 		}

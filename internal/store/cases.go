@@ -27,7 +27,7 @@ import (
 func (r *Reader) Case(ctx context.Context, s record.Scope, number string) (record.Case, error) {
 	var body string
 	var unit UnitRow
-	c := visibility.To(s, casesTable, "number")
+	c := visibility.To(s, CasesTable, "number")
 	err := r.db.Read(ctx).Raw("SELECT body, "+filingUnit+" FROM cases WHERE number = ? AND "+c.SQL(),
 		append([]any{number}, c.Args()...)...).Row().Scan(&body, &unit.Name, &unit.Former)
 	if errors.Is(err, sql.ErrNoRows) {
@@ -72,7 +72,7 @@ func (r *Reader) HasSupersededTasks(ctx context.Context, number string, n int) (
 // condition on tasks.
 func (r *Reader) readDesk(ctx context.Context, s record.Scope, number, ofTasks string) (record.Desk, error) {
 	desk := record.Desk{Tasks: []record.Task{}, Stages: []record.Stage{}}
-	c := visibility.To(s, casesTable, "number")
+	c := visibility.To(s, CasesTable, "number")
 	found := false
 
 	scan := func(rows *sql.Rows) error {
@@ -128,20 +128,20 @@ func (r *Reader) readDesk(ctx context.Context, s record.Scope, number, ofTasks s
 
 // decodeCases decodes cases for display: it fills in the names of procedures and units, and leaves optional tasks out
 // of the summaries. A damaged case has only what its columns say.
-func (r *Reader) decodeCases(ctx context.Context, rows []caseRow) ([]record.Case, error) {
-	units := db.Map(rows, func(row caseRow) string { return row.Unit })
+func (r *Reader) decodeCases(ctx context.Context, rows []CaseRow) ([]record.Case, error) {
+	units := db.Map(rows, func(row CaseRow) string { return row.Unit })
 	names, err := UnitsByCode(r.db.Read(ctx), units)
 	if err != nil {
 		return nil, err
 	}
 
-	list, err := db.Convert(rows, func(row caseRow) (record.Case, error) {
+	list, err := db.Convert(rows, func(row CaseRow) (record.Case, error) {
 		c, err := r.decodeCase(row.Number, row.Body, names[row.Unit])
 		if !damage.Is(err) {
 			return c, err
 		}
 		damage.Note(ctx, err)
-		c = row.remains()
+		c = row.Remains()
 		c.KindName, c.UnitName = r.KindName(c.Kind), names[row.Unit].Name
 		return c, nil
 	})
@@ -173,19 +173,19 @@ func (r *Reader) decodeCase(number, body string, unit UnitRow) (record.Case, err
 	if p := r.builtIn(c.Kind); p.Ends[c.State] != "" {
 		c.StateName = p.StateName(c.State)
 	}
-	c.UnitName, err = unit.nameInCase(c.ClosedAt)
+	c.UnitName, err = unit.NameInCase(c.ClosedAt)
 	return c, err
 }
 
 // CaseDeadlines returns the clocks of a case, without the day-by-day ledger.
 func (r *Reader) CaseDeadlines(ctx context.Context, number string) ([]record.Deadline, error) {
-	return readCaseBodies[record.Deadline](r.db.Read(ctx), deadlinesTable, number)
+	return readCaseBodies[record.Deadline](r.db.Read(ctx), DeadlinesTable, number)
 }
 
 // CurrentDeadlines is CaseDeadlines with only the named clocks and those that have not stopped. The condition on the
 // body is that of the index deadlines_unstopped.
 func (r *Reader) CurrentDeadlines(ctx context.Context, number string, clocks []string) ([]record.Deadline, error) {
-	return db.Gather(r.db.Read(ctx), "the current deadlines", scanOfCase[record.Deadline],
+	return db.Gather(r.db.Read(ctx), "the current deadlines", ScanOfCase[record.Deadline],
 		`SELECT case_number, body FROM (
 		SELECT case_number, seq, id, body FROM deadlines WHERE case_number = ? AND id IN ?
 		UNION SELECT case_number, seq, id, body FROM deadlines
@@ -196,14 +196,14 @@ func (r *Reader) CurrentDeadlines(ctx context.Context, number string, clocks []s
 // ClockDeadlines returns the case's clock with the name clock as a list of one, or an empty list if the case
 // has no such clock.
 func (r *Reader) ClockDeadlines(ctx context.Context, number, clock string) ([]record.Deadline, error) {
-	return readCaseBodies[record.Deadline](r.db.Read(ctx).Where("id = ?", clock), deadlinesTable, number)
+	return readCaseBodies[record.Deadline](r.db.Read(ctx).Where("id = ?", clock), DeadlinesTable, number)
 }
 
 // CaseWaits returns the waits of a case, closed ones too.
 func (r *Reader) CaseWaits(ctx context.Context, number string) ([]record.Wait, error) {
-	list, err := readCaseBodies[record.Wait](r.db.Read(ctx), waitsTable, number)
+	list, err := readCaseBodies[record.Wait](r.db.Read(ctx), WaitsTable, number)
 	for i, w := range list {
-		list[i] = completeLegacyWait(w)
+		list[i] = CompleteLegacyWait(w)
 	}
 	return list, err
 }
@@ -214,16 +214,16 @@ func (r *Reader) OpenWaits(ctx context.Context, numbers []string) ([]record.Wait
 	if len(numbers) == 0 {
 		return nil, nil
 	}
-	q := r.db.Read(ctx).Table(waitsTable).Select("case_number, body").
-		Where("case_number IN ? AND "+stillOpen, numbers).Order("case_number, seq, id")
-	waits, err := listOfCases[record.Wait](q, "what cases wait for")
+	q := r.db.Read(ctx).Table(WaitsTable).Select("case_number, body").
+		Where("case_number IN ? AND "+StillOpen, numbers).Order("case_number, seq, id")
+	waits, err := ListOfCases[record.Wait](q, "what cases wait for")
 	damage.Note(ctx, err)
-	return slicex.Map(waits, completeLegacyWait), each.IgnoreBadItems(err)
+	return slicex.Map(waits, CompleteLegacyWait), each.IgnoreBadItems(err)
 }
 
 // CaseCopies returns the copies (抄送) of a case.
 func (r *Reader) CaseCopies(ctx context.Context, number string) ([]record.Copy, error) {
-	list, err := readCaseBodies[record.Copy](r.db.Read(ctx), copiesTable, number)
+	list, err := readCaseBodies[record.Copy](r.db.Read(ctx), CopiesTable, number)
 	if err != nil || len(list) == 0 {
 		return list, err
 	}
@@ -240,7 +240,7 @@ func (r *Reader) CaseCopies(ctx context.Context, number string) ([]record.Copy, 
 // readCaseBodies decodes a case's rows in a projection table, in the order of the events that created them.
 func readCaseBodies[V any](tx *gorm.DB, table, number string) ([]V, error) {
 	q := tx.Table(table).Select("case_number, id, seq, body").Where("case_number = ?", number).Order("seq, id")
-	return db.List(q, table, func(row bodyRow) (V, error) { return DecodeOfCase[V](number, row.Body) })
+	return db.List(q, table, func(row BodyRow) (V, error) { return DecodeOfCase[V](number, row.Body) })
 }
 
 // Events returns the events of a case after a sequence number, in order; limit 0 returns all.
@@ -309,8 +309,8 @@ func (r *Reader) Visible(ctx context.Context, s record.Scope, numbers []string) 
 		return nil, nil
 	}
 	var found []string
-	c := visibility.To(s, casesTable, "number")
-	err := r.db.Read(ctx).Table(casesTable).
+	c := visibility.To(s, CasesTable, "number")
+	err := r.db.Read(ctx).Table(CasesTable).
 		Where("number IN ?", numbers).
 		Where(c.SQL(), c.Args()...).
 		Pluck("number", &found).Error

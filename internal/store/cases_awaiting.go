@@ -22,7 +22,7 @@ func (r *Reader) CasesNumbered(ctx context.Context, numbers []string) (map[strin
 func (r *Reader) OpenTasksOf(ctx context.Context, numbers []string) (tasks []record.Task, _ error) {
 	for some := range slices.Chunk(numbers, numbersPerQuery) {
 		found, err := db.Gather(r.db.Read(ctx), "the open tasks of cases", scanTaskWithFilingUnit,
-			selectFiledTasks+" WHERE case_number IN ? AND superseded = FALSE AND "+stillOpen+
+			selectFiledTasks+" WHERE case_number IN ? AND superseded = FALSE AND "+StillOpen+
 				" ORDER BY case_number, opened_seq", db.Padded(some))
 		if err := each.IgnoreBadItems(err); err != nil {
 			return nil, err
@@ -40,7 +40,7 @@ func (r *Reader) TaskDeadlines(ctx context.Context, tasks []record.Task) (deadli
 		numbers := db.Map(some, func(t record.Task) string { return t.Case })
 		clocks := db.Map(some, func(t record.Task) string { return t.Clock })
 
-		found, err := db.Gather(r.db.Read(ctx), "the deadlines of tasks", scanOfCase[record.Deadline],
+		found, err := db.Gather(r.db.Read(ctx), "the deadlines of tasks", ScanOfCase[record.Deadline],
 			"SELECT case_number, body FROM deadlines WHERE case_number IN ? AND id IN ?",
 			db.Padded(numbers), db.Padded(slices.Compact(slices.Sorted(slices.Values(clocks)))))
 		if err := each.IgnoreBadItems(err); err != nil {

@@ -21,8 +21,8 @@ import (
 // CurrentForms returns what CaseForm returns for each of some cases, by case number.
 func (r *Reader) CurrentForms(ctx context.Context, numbers []string) (map[string]json.RawMessage, error) {
 	tx := r.db.Read(ctx)
-	q := withBodies(db.Fresh(tx).Table(casesTable).Where("number IN ?", numbers))
-	list, err := listOfCases[formChanges](q, "the cases")
+	q := WithBodies(db.Fresh(tx).Table(CasesTable).Where("number IN ?", numbers))
+	list, err := ListOfCases[formChanges](q, "the cases")
 	if err != nil {
 		return nil, err
 	}
@@ -67,7 +67,7 @@ type formChanges struct {
 	Amended []int64
 }
 
-func formChangesOf(c caseDoc) formChanges { return formChanges{Number: c.Number, Amended: c.Amended} }
+func formChangesOf(c CaseDoc) formChanges { return formChanges{Number: c.Number, Amended: c.Amended} }
 
 // readStoredForms returns the form of each case's last change, or else of its filing, by case number. Private fields
 // stay encrypted.

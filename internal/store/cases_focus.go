@@ -96,7 +96,7 @@ func (r *Reader) periodConditions(f record.CaseFilter) (list []db.Condition) {
 		list = append(list, within("cases.started_at", f.Started))
 	}
 	if !f.Closed.IsZero() {
-		list = append(list, endedWithin(casesTable, f.Closed))
+		list = append(list, endedWithin(CasesTable, f.Closed))
 	}
 	if !f.Due.IsZero() {
 		isDue := hasWork(r.comingWork(boundsOf(f.Due)), nil, record.CaseFilter{})
@@ -105,7 +105,7 @@ func (r *Reader) periodConditions(f record.CaseFilter) (list []db.Condition) {
 	return list
 }
 
-func suspendedCondition() db.Condition { return db.Where(suspendedCase) }
+func suspendedCondition() db.Condition { return db.Where(SuspendedCase) }
 
 // inIncident returns the SQL condition that a case is affected by a live incident of one of the kinds.
 func inIncident(kinds []ops.Kind) db.Condition {
@@ -121,7 +121,7 @@ func concerningUnit(unit string) db.Condition {
 	if unit == "" {
 		return db.Where("1 = 1")
 	}
-	area := inAreaOf(unit)
+	area := InAreaOf(unit)
 	return db.Exists(db.Where("case_areas WHERE "+area.SQL()+" AND case_number = cases.number", area.Args()...))
 }
 

@@ -22,7 +22,7 @@ import (
 type caseOrder struct {
 	db.Order[int64]
 	column   string
-	key      func(caseRow) int64
+	key      func(CaseRow) int64
 	keyOrder db.Order[int64] // the same order of the columns sort_key and candidate
 }
 
@@ -30,19 +30,19 @@ var caseOrders = map[string]caseOrder{
 	"due": {
 		Order:    db.Ascending("cases.due", "next_due", "number"),
 		column:   "next_due",
-		key:      func(c caseRow) int64 { return c.NextDue },
+		key:      func(c CaseRow) int64 { return c.NextDue },
 		keyOrder: db.Ascending("", "sort_key", "candidate"),
 	},
 	"started": {
 		Order:    db.Descending("cases.started", "started_at", "number"),
 		column:   "started_at",
-		key:      func(c caseRow) int64 { return c.StartedAt },
+		key:      func(c CaseRow) int64 { return c.StartedAt },
 		keyOrder: db.Descending("", "sort_key", "candidate"),
 	},
 	"changed": {
 		Order:    db.Descending("cases.changed", "changed_at", "number"),
 		column:   "changed_at",
-		key:      func(c caseRow) int64 { return c.ChangedAt },
+		key:      func(c CaseRow) int64 { return c.ChangedAt },
 		keyOrder: db.Descending("", "sort_key", "candidate"),
 	},
 }
@@ -68,11 +68,11 @@ func (r *Reader) Cases(ctx context.Context, s record.Scope, f record.CaseFilter)
 		return page, err
 	}
 
-	c := visibility.To(s, casesTable, "number").And(chosen)
-	var rows []caseRow
+	c := visibility.To(s, CasesTable, "number").And(chosen)
+	var rows []CaseRow
 	err = r.db.ReadWithCustomPlan(ctx, func(tx *gorm.DB) error {
 		keys, err := o.After(
-			db.Fresh(tx).Table(casesTable).Select("number AS candidate, ? AS sort_key", clause.Column{Name: o.column}),
+			db.Fresh(tx).Table(CasesTable).Select("number AS candidate, ? AS sort_key", clause.Column{Name: o.column}),
 			f.After,
 		)
 		if err != nil {
@@ -88,7 +88,7 @@ func (r *Reader) Cases(ctx context.Context, s record.Scope, f record.CaseFilter)
 		return page, err
 	}
 
-	rows, page.Next = db.Cut(o.Order, rows, limit, func(c caseRow) (int64, string) { return o.key(c), c.Number })
+	rows, page.Next = db.Cut(o.Order, rows, limit, func(c CaseRow) (int64, string) { return o.key(c), c.Number })
 	page.Items, err = r.decodeCases(ctx, rows)
 	return page, err
 }
@@ -100,8 +100,8 @@ func (r *Reader) casesMatching(tx *gorm.DB, s record.Scope, f record.CaseFilter)
 	if !ok {
 		return nil, db.Invalid(CodeFilter, "筛选条件 %.40q 无效", f.Focus)
 	}
-	c := visibility.To(s, casesTable, "number").And(chosen)
-	return r.filterCases(db.Fresh(tx).Table(casesTable).Where(c.SQL(), c.Args()...), s, f).Session(&gorm.Session{}), nil
+	c := visibility.To(s, CasesTable, "number").And(chosen)
+	return r.filterCases(db.Fresh(tx).Table(CasesTable).Where(c.SQL(), c.Args()...), s, f).Session(&gorm.Session{}), nil
 }
 
 // findFirstCases returns the first n cases that the query matching accepts, in the order of keys, a sorted query
@@ -111,10 +111,10 @@ func (r *Reader) casesMatching(tx *gorm.DB, s record.Scope, f record.CaseFilter)
 // compared with the next window.
 func (r *Reader) findFirstCases(
 	matching, keys *gorm.DB, n int, candidates func() ([]db.Condition, error),
-) ([]caseRow, error) {
+) ([]CaseRow, error) {
 	matching, keys = matching.Limit(n).Session(&gorm.Session{}), keys.Session(&gorm.Session{})
-	walk := func(keys *gorm.DB, window int) (rows []caseRow, err error) {
-		result := r.db.JoinByLookup(matching, db.Where("?", keys.Limit(window)), "candidate", casesTable, "number").
+	walk := func(keys *gorm.DB, window int) (rows []CaseRow, err error) {
+		result := r.db.JoinByLookup(matching, db.Where("?", keys.Limit(window)), "candidate", CasesTable, "number").
 			Find(&rows)
 		return rows, db.ErrorOf(result, "read cases")
 	}
@@ -138,7 +138,7 @@ func (r *Reader) findFirstCases(
 			return nil, err
 		}
 		if found {
-			return walk(r.db.JoinByLookup(keys, set, "case_number", casesTable, "number"), math.MaxInt32)
+			return walk(r.db.JoinByLookup(keys, set, "case_number", CasesTable, "number"), math.MaxInt32)
 		}
 		if _, found, err = intersectSmall(matching, []db.Condition{db.Where("?", keys)}, window); err != nil {
 			return nil, err
@@ -184,7 +184,7 @@ func (r *Reader) candidateSets(tx *gorm.DB, s record.Scope, f record.CaseFilter)
 		sets = append(sets, set)
 	}
 	if f.Area != "" && !f.IsJudgedByHolder() { // a unit can owe a duty in a case that it never held
-		area := inAreaOf(f.Area)
+		area := InAreaOf(f.Area)
 		sets = append(sets, db.Where("SELECT case_number FROM case_areas WHERE "+area.SQL(), area.Args()...))
 	}
 
@@ -209,10 +209,10 @@ func (r *Reader) candidateSets(tx *gorm.DB, s record.Scope, f record.CaseFilter)
 		add(db.Where("state = ?", string(f.State)))
 	}
 	if f.Altered.How != "" {
-		sets = append(sets, alteredCases(f.Altered))
+		sets = append(sets, AlteredCases(f.Altered))
 	}
 	if f.Mine {
-		add(visibility.AnyOwner(visibility.FilersOf(s), casesTable))
+		add(visibility.AnyOwner(visibility.FilersOf(s), CasesTable))
 	}
 	if f.Unit != "" {
 		add(db.Where("unit IN (?)", UnitsBelow(tx, f.Unit)))
@@ -243,7 +243,7 @@ func (r *Reader) casesOfKinds(kinds []procedure.Kind, closed db.Condition) db.Co
 // closedCasesTable returns the table expression for a query of the closed cases of some procedures. It names the index
 // for SQLite, which would otherwise read all closed cases when given eight or more procedures.
 func (r *Reader) closedCasesTable() string {
-	return casesTable + r.db.IndexedBy("cases_closed_kind")
+	return CasesTable + r.db.IndexedBy("cases_closed_kind")
 }
 
 // filterCases adds the conditions of f to a query of cases, except those of chosenByFocus. It checks no
@@ -279,11 +279,11 @@ func (r *Reader) filterCases(q *gorm.DB, s record.Scope, f record.CaseFilter) *g
 		q = q.Where("card = ?", f.Card)
 	}
 	if f.Altered.How != "" {
-		altered := db.Exists(alterationsMatching(f.Altered).And(db.Where("case_number = cases.number")))
+		altered := db.Exists(AlterationsMatching(f.Altered).And(db.Where("case_number = cases.number")))
 		q = q.Where(altered.SQL(), altered.Args()...)
 	}
 	if f.Mine {
-		mine := visibility.AnyOwner(visibility.FilersOf(s), casesTable)
+		mine := visibility.AnyOwner(visibility.FilersOf(s), CasesTable)
 		q = q.Where(mine.SQL(), mine.Args()...)
 	}
 	if f.Unit != "" {

@@ -141,8 +141,8 @@ func (r *Reader) CasesOfPerson(
 
 // hasPaid reports whether an answer in a case says that money has been paid.
 func (r *Reader) hasPaid(ctx context.Context, number string) (bool, error) {
-	q := r.db.Read(ctx).Table(tasksTable).Select("case_number, body").Where("case_number = ?", number)
-	tasks, err := listOfCases[record.Task](q, "the tasks of a person's case")
+	q := r.db.Read(ctx).Table(TasksTable).Select("case_number, body").Where("case_number = ?", number)
+	tasks, err := ListOfCases[record.Task](q, "the tasks of a person's case")
 	return slices.ContainsFunc(tasks, record.Task.Paid), err
 }
 

@@ -46,7 +46,7 @@ func withUnitName(h procedure.Holder, name string) procedure.Holder {
 // renameNextHolder replaces the unit name in c.NextWho, the title of the holder who acts next, by name if
 // that holder is h.
 func renameNextHolder(c *record.Case, h procedure.Holder, name string) {
-	if rest, is := strings.CutPrefix(c.NextWho, h.Title()); is && (rest == "" || rest == lateOnArrival) {
+	if rest, is := strings.CutPrefix(c.NextWho, h.Title()); is && (rest == "" || rest == LateOnArrival) {
 		c.NextWho = withUnitName(h, name).Title() + rest
 	}
 }
@@ -66,7 +66,7 @@ func (r *Reader) showPresentHolderNames(ctx context.Context, tasks []record.Task
 	}
 	var rows []struct{ ID, Name string }
 
-	err := r.db.Read(ctx).Table(tasksTable).
+	err := r.db.Read(ctx).Table(TasksTable).
 		Select("id, "+holderName+" AS name").
 		Where("id IN ?", slices.Collect(maps.Keys(open))).
 		Scan(&rows).Error
@@ -104,9 +104,9 @@ func (r *Reader) renameNextHolders(ctx context.Context, cases []record.Case) err
 	}
 
 	var rows []struct{ CaseNumber, Holder, Name string }
-	err := r.db.Read(ctx).Table(tasksTable).
+	err := r.db.Read(ctx).Table(TasksTable).
 		Select("case_number, ? AS holder, "+holderName+" AS name", r.db.BodyMember("holder")).
-		Where("case_number IN ? AND "+stillOpen+" AND "+holderName+" <> ''", numbers).
+		Where("case_number IN ? AND "+StillOpen+" AND "+holderName+" <> ''", numbers).
 		Scan(&rows).Error
 	if err != nil {
 		return fmt.Errorf("read the renamed holders: %w", err)

@@ -91,7 +91,7 @@ func waitSegmentExpr(g *procedure.Graph) (_ clause.Expr, hasWaits bool) {
 	})
 
 	openTasks := db.Where("tasks WHERE tasks.case_number = cases.number AND tasks.open = TRUE")
-	isAwaited := db.Either(db.Map(awaitedStages, mentionsStage))
+	isAwaited := db.Either(db.Map(awaitedStages, MentionsStage))
 	hasTask := db.Exists(db.JoinSQL(" AND ", []db.Condition{openTasks, isAwaited}))
 	return gorm.Expr(`(SELECT placed.segment FROM (
 			SELECT waits.seq, CASE ? END AS segment FROM waits
@@ -132,7 +132,7 @@ func (r *Reader) placeOpenCases(ctx context.Context, list []record.Case) error {
 	}
 
 	var rows []struct{ Number, Segment string }
-	result := r.db.Read(ctx).Table(casesTable).
+	result := r.db.Read(ctx).Table(CasesTable).
 		Select("number, ? AS segment", r.segmentExpr(kinds...)).
 		Where("number IN ?", numbers).
 		Scan(&rows)

@@ -37,7 +37,7 @@ func (r *Reader) Circles(ctx context.Context, least int) ([]ops.Circle, error) {
 			return nil, err
 		}
 
-		c, err := DecodeOfCase[caseDoc](number, body)
+		c, err := DecodeOfCase[CaseDoc](number, body)
 		if err != nil {
 			return nil, err
 		}
@@ -147,7 +147,7 @@ func (r *Reader) Begun(ctx context.Context, kind procedure.Kind, names []string)
 		return b, err
 	}
 
-	first := db.Map(names, func(name string) string { return stageKey(name, 1) })
+	first := db.Map(names, func(name string) string { return StageKey(name, 1) })
 	const of = ` AS begun JOIN cases ON cases.number = begun.case_number LEFT JOIN units ON units.code = cases.unit
 		WHERE cases.open = TRUE AND cases.kind = ? AND begun.id IN ?`
 	const columns = `SELECT cases.number, begun.id, begun.body, cases.unit, coalesce(units.name, cases.unit) FROM `
@@ -158,7 +158,7 @@ func (r *Reader) Begun(ctx context.Context, kind procedure.Kind, names []string)
 // FailedChildTasks returns the open tasks that ask what to do about a failed child case, sorted by id. It implements
 // ops.FailedChildren.
 func (r *Reader) FailedChildTasks(ctx context.Context) ([]record.Task, error) {
-	tasks, err := db.Gather(r.db.Read(ctx), "tasks of failed children", scanOfCase[record.Task],
+	tasks, err := db.Gather(r.db.Read(ctx), "tasks of failed children", ScanOfCase[record.Task],
 		`SELECT case_number, body FROM tasks`+
 			r.db.IndexedBy("tasks_failed_child")+` WHERE open = TRUE AND body LIKE `+jsonlike.TaskOfFailedChild)
 	tasks = slices.DeleteFunc(tasks, func(t record.Task) bool {

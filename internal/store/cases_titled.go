@@ -70,7 +70,7 @@ func (r *Reader) RejectedTitled(
 func (r *Reader) readTitles(
 	ctx context.Context, which db.Condition, order string, limit int,
 ) (rows []titleRow, err error) {
-	result := r.db.Read(ctx).Table(casesTable).
+	result := r.db.Read(ctx).Table(CasesTable).
 		Select("cases.number, cases.body").
 		Joins("JOIN units ON units.code = cases.unit").
 		Where(which.SQL(), which.Args()...).

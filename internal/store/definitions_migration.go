@@ -22,8 +22,8 @@ func (definitionMigrationRow) TableName() string { return "definition_migrations
 
 // RunningCases returns the open cases of a kind, sorted by number.
 func (r *Reader) RunningCases(ctx context.Context, kind procedure.Kind) ([]record.Case, error) {
-	q := r.db.Read(ctx).Table(casesTable).Where("open = ? AND kind = ?", true, string(kind)).Order("number")
-	list, err := listOfCases[record.Case](withBodies(q), "the open cases of "+string(kind))
+	q := r.db.Read(ctx).Table(CasesTable).Where("open = ? AND kind = ?", true, string(kind)).Order("number")
+	list, err := ListOfCases[record.Case](WithBodies(q), "the open cases of "+string(kind))
 	return list, damage.Skip(ctx, err)
 }
 

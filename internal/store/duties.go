@@ -83,12 +83,12 @@ func (r *Reader) RecentCases(
 		return nil, nil
 	}
 	recent := r.casesOfKinds(kinds, db.Where("open = FALSE AND changed_at >= ?", db.Micros(since)))
-	q := r.db.JoinByLookup(r.db.Read(ctx), recent, "case_number", casesTable, "number")
+	q := r.db.JoinByLookup(r.db.Read(ctx), recent, "case_number", CasesTable, "number")
 	if units != nil {
 		q = q.Where("unit IN ?", units)
 	}
 	q = q.Select("number AS case_number, body")
-	return listOfCases[record.Case](q.Order("changed_at DESC, number"), "the recent cases")
+	return ListOfCases[record.Case](q.Order("changed_at DESC, number"), "the recent cases")
 }
 
 // WaitingPreparations returns the preparations of some units that wait for their signers. nil means all units.

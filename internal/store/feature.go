@@ -41,7 +41,7 @@ func FilterCases(q *gorm.DB, s record.Scope, table, unit, text string) *gorm.DB 
 	}
 	if text != "" {
 		q = q.Where("EXISTS (?)",
-			searchCases(db.Fresh(q).Table(casesTable).Select("1").Where("cases.number = "+table+".number"), text))
+			searchCases(db.Fresh(q).Table(CasesTable).Select("1").Where("cases.number = "+table+".number"), text))
 	}
 	return q
 }
@@ -54,9 +54,9 @@ func (r *Reader) CasesByNumber(ctx context.Context, numbers []string) (map[strin
 	if len(numbers) == 0 {
 		return nil, nil
 	}
-	var rows []caseRow
+	var rows []CaseRow
 	for part := range slices.Chunk(numbers, numbersPerQuery) {
-		var found []caseRow
+		var found []CaseRow
 		if err := r.db.Read(ctx).Where("number IN ?", part).Find(&found).Error; err != nil {
 			return nil, fmt.Errorf("read cases by number: %w", err)
 		}
@@ -82,7 +82,7 @@ func ReadCases(tx *gorm.DB, numbers []string) (map[string]record.Case, error) {
 	all := make(map[string]record.Case, len(numbers))
 	var unread error
 	for part := range slices.Chunk(numbers, numbersPerQuery) {
-		cases, err := db.Gather(db.Fresh(tx), "cases", scanOfCase[record.Case],
+		cases, err := db.Gather(db.Fresh(tx), "cases", ScanOfCase[record.Case],
 			"SELECT number, body FROM cases WHERE number IN ?", db.Padded(part))
 		if each.IgnoreBadItems(err) != nil {
 			return nil, err

@@ -30,7 +30,7 @@ func (r *Reader) unansweredLateTasks(s record.Scope, kind procedure.Kind, q indi
 	first, last := q.Period.First, q.Period.Last()
 	open := r.stillOverdue(kind, q).And(inOverseenSubtree(s, "t.holder_unit", q.Unit))
 	handed := db.Where("p.what = 'task' AND p.late AND p.kind = ? AND p.closed >= ? AND p.closed <= ?",
-		string(kind), dayNumber(first), dayNumber(last)).
+		string(kind), DayNumber(first), DayNumber(last)).
 		And(inOverseenSubtree(s, "p.unit", q.Unit))
 
 	return db.UnionAll(
@@ -92,8 +92,8 @@ func (r *Reader) overdueWithoutAnswer(s record.Scope, src indicators.Source, q i
 		append(
 			all.Args(),
 			src.Stage,
-			dayNumber(q.Period.Last()),
-			dayNumber(q.Period.First),
+			DayNumber(q.Period.Last()),
+			DayNumber(q.Period.First),
 			slices.Concat(src.Answers, src.Except),
 		)...,
 	)

@@ -137,7 +137,7 @@ func (s *Store) reportIntervention(tx *gorm.DB, i intervention) error {
 // isComplaint reports whether a case complains about a community: see procedure.Filing.KeptFrom.
 func isComplaint(tx *gorm.DB, number string) (bool, error) {
 	var rows int64
-	err := db.Fresh(tx).Table(holdersTable).
+	err := db.Fresh(tx).Table(HoldersTable).
 		Where("case_number = ? AND unit = '' AND role LIKE ?", number, visibility.HiddenFromRole("%")).
 		Count(&rows).Error
 	return rows > 0, err

@@ -86,41 +86,41 @@ func (s *Store) rewriteLateness(ctx context.Context, script *db.Script, numbers 
 		return fmt.Errorf("look for cases of earlier releases: %w", err)
 	}
 
-	var w rowset
+	var w Rows
 	var folded []string
 	unfolded := each.Do(ctx, left, each.Named("办件"), func(number string) error {
 		f, err := foldFromScratch(script.TX, number)
 		if err != nil {
 			return err
 		}
-		if f.c.Number == "" {
+		if f.Doc.Number == "" {
 			return errors.New("its record has no first event")
 		}
 
-		var all rowset
-		if err := f.collectRows(&all); err != nil {
+		var all Rows
+		if err := f.CollectRows(&all); err != nil {
 			return err
 		}
 		folded = append(folded, number)
-		w.cases = append(w.cases, all.cases...)
-		if !f.c.WasLate && len(all.alterations) == 0 {
+		w.Cases = append(w.Cases, all.Cases...)
+		if !f.Doc.WasLate && len(all.Alterations) == 0 {
 			return nil
 		}
 
-		w.alterations = append(w.alterations, all.alterations...)
-		w.tasks = append(w.tasks, all.tasks...)
-		w.deadlines = append(w.deadlines, all.deadlines...)
-		w.spells = append(w.spells, all.spells...)
+		w.Alterations = append(w.Alterations, all.Alterations...)
+		w.Tasks = append(w.Tasks, all.Tasks...)
+		w.Deadlines = append(w.Deadlines, all.Deadlines...)
+		w.Spells = append(w.Spells, all.Spells...)
 		return nil
 	})
 
 	if len(folded) == 0 {
 		return unfolded
 	}
-	if err := script.TX.Where("case_number IN ?", folded).Delete(&alterationRow{}).Error; err != nil {
+	if err := script.TX.Where("case_number IN ?", folded).Delete(&AlterationRow{}).Error; err != nil {
 		return fmt.Errorf("drop the alterations of earlier releases: %w", err)
 	}
-	if err := w.write(script); err != nil {
+	if err := w.Write(script); err != nil {
 		return err
 	}
 

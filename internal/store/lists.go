@@ -65,7 +65,7 @@ func (s *Store) AllocateListVersion(
 			return err
 		}
 
-		version = formatListVersion(year, int(n))
+		version = FormatListVersion(year, int(n))
 		row := allocationRow{ID: key, District: district, Year: year, N: int(n), Version: version, Base: base}
 		return db.ErrorOf(tx.Create(&row), "give the list version")
 	})
@@ -80,9 +80,9 @@ var errAlreadyAllocated = errors.New("the number was given before")
 
 // newestVersion returns the newest allocated or published version before (year, n), or "".
 func newestVersion(tx *gorm.DB, district string, year, n int) (string, error) {
-	var newest listRow
-	for _, table := range []string{listsTable, "list_allocations"} {
-		var row listRow
+	var newest ListRow
+	for _, table := range []string{ListsTable, "list_allocations"} {
+		var row ListRow
 		err := tx.Table(table).Select("year, n, version").
 			Where("district = ? AND (year < ? OR (year = ? AND n < ?))", district, year, year, n).
 			Order("year DESC, n DESC").Limit(1).Scan(&row).Error
@@ -114,27 +114,27 @@ func (r *Reader) Lists(ctx context.Context, district string) ([]record.ListVersi
 	if district != "" {
 		q = q.Where("district = ?", district)
 	}
-	return db.List(q, "lists", listRow.toListVersion)
+	return db.List(q, "lists", ListRow.ToListVersion)
 }
 
 // List returns a version of a district's list with its items, or the newest version for "". It returns CodeList
 // if there is none.
 func (r *Reader) List(ctx context.Context, district, version string) (record.ListVersion, error) {
-	var rows []listRow
+	var rows []ListRow
 	err := r.db.Read(ctx).Where("district = ?", district).Order("year, n").Find(&rows).Error
 	if err != nil {
 		return record.ListVersion{}, fmt.Errorf("read the list: %w", err)
 	}
 
 	if version != "" {
-		i := slices.IndexFunc(rows, func(row listRow) bool { return row.Version == version })
+		i := slices.IndexFunc(rows, func(row ListRow) bool { return row.Version == version })
 		rows = rows[:i+1]
 	}
 	if len(rows) == 0 {
 		return record.ListVersion{}, db.NotFound(CodeList, "%.40s 无此版本的清单", district)
 	}
 
-	v, err := rows[len(rows)-1].toListVersion()
+	v, err := rows[len(rows)-1].ToListVersion()
 	if err != nil {
 		return v, err
 	}
@@ -145,7 +145,7 @@ func (r *Reader) List(ctx context.Context, district, version string) (record.Lis
 // computeListItems returns the items of the newest version in rows, which are oldest first: it applies the later
 // changes to the last import. It also applies the changes published between the import's base and the import, which the
 // importing user had not seen.
-func computeListItems(tx *gorm.DB, rows []listRow) ([]procedure.ListItem, error) {
+func computeListItems(tx *gorm.DB, rows []ListRow) ([]procedure.ListItem, error) {
 	from := len(rows) - 1
 	for from > 0 && rows[from].CaseNumber != "" {
 		from--
@@ -193,8 +193,8 @@ func applyChange(items []procedure.ListItem, c procedure.ListChange) []procedure
 }
 
 // versionsAfter returns the rows that follow the version base, or nil if base is not among them.
-func versionsAfter(rows []listRow, base string) []listRow {
-	i := slices.IndexFunc(rows, func(row listRow) bool { return row.Version == base })
+func versionsAfter(rows []ListRow, base string) []ListRow {
+	i := slices.IndexFunc(rows, func(row ListRow) bool { return row.Version == base })
 	if i < 0 {
 		return nil
 	}

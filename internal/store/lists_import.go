@@ -29,7 +29,7 @@ func (s *Store) ImportNextList(ctx context.Context, v record.ListVersion) (recor
 			return err
 		}
 
-		var newest listRow
+		var newest ListRow
 		err = tx.Where("district = ?", v.District).Order("year DESC, n DESC").Limit(1).Find(&newest).Error
 		if err != nil {
 			return fmt.Errorf("read the newest list: %w", err)
@@ -41,7 +41,7 @@ func (s *Store) ImportNextList(ctx context.Context, v record.ListVersion) (recor
 			return db.Conflict(CodeListMoved, "现行清单 %s 版的年份晚于本年度，无法再导入本年度清单", newest.Version)
 		}
 
-		v.Version = formatListVersion(year, int(n))
+		v.Version = FormatListVersion(year, int(n))
 		if err := importList(tx, v); err != nil {
 			return err
 		}
@@ -61,7 +61,7 @@ func (s *Store) ImportNextList(ctx context.Context, v record.ListVersion) (recor
 // existing version.
 func importList(tx *gorm.DB, v record.ListVersion) error {
 	v.Case = ""
-	row, err := newListRow(v, nil)
+	row, err := NewListRow(v, nil)
 	if err != nil {
 		return err
 	}
@@ -101,7 +101,7 @@ func importList(tx *gorm.DB, v record.ListVersion) error {
 
 // newImportNoticeRow returns the row of the public notice that announces an imported list version. The
 // notice has no case.
-func newImportNoticeRow(v record.ListVersion) (noticeRow, error) {
+func newImportNoticeRow(v record.ListVersion) (NoticeRow, error) {
 	n := record.Notice{
 		ID:       v.District + "." + v.Version,
 		District: v.District,
@@ -111,5 +111,5 @@ func newImportNoticeRow(v record.ListVersion) (noticeRow, error) {
 		From:     db.Clean(v.Published),
 		Version:  v.Version,
 	}
-	return newNoticeRow("", n.ID, 0, n)
+	return NewNoticeRow("", n.ID, 0, n)
 }

@@ -32,7 +32,7 @@ func readableNotices(s record.Scope, today string) db.Condition {
 			AND (shown.objections_day <> '' OR EXISTS (SELECT 1 FROM private_keys WHERE private_keys.case_number = cases.number))
 			AND (shown.until_day < ? AND shown.objections_day < ? OR shown.objections_day <> '' AND NOT cases.open))`,
 			today, today),
-		visibility.To(s, noticesTable, "case_number"),
+		visibility.To(s, NoticesTable, "case_number"),
 	})
 }
 
@@ -40,7 +40,7 @@ func readableNotices(s record.Scope, today string) db.Condition {
 func (r *Reader) MayReadNotice(ctx context.Context, s record.Scope, id, today string) (bool, error) {
 	var n int64
 	c := readableNotices(s, today)
-	result := r.db.Read(ctx).Table(noticesTable).Where("id = ?", id).Where(c.SQL(), c.Args()...).Count(&n)
+	result := r.db.Read(ctx).Table(NoticesTable).Where("id = ?", id).Where(c.SQL(), c.Args()...).Count(&n)
 	return n > 0, db.ErrorOf(result, "read who may read the notice")
 }
 
@@ -75,7 +75,7 @@ func (r *Reader) Notices(ctx context.Context, f record.NoticeFilter) (record.Pag
 		q = q.Where(inForce+" AND (until_day = '' OR until_day >= ? OR objections_day >= ?)", f.Today, f.Today)
 	}
 
-	rows, next, err := db.ReadPage(noticeOrder, q, f.After, f.Limit, func(n noticeRow) (int64, string) {
+	rows, next, err := db.ReadPage(noticeOrder, q, f.After, f.Limit, func(n NoticeRow) (int64, string) {
 		return n.Published, n.ID
 	})
 	if err != nil {
@@ -89,12 +89,12 @@ func (r *Reader) Notices(ctx context.Context, f record.NoticeFilter) (record.Pag
 
 // Notice finds a notice by its id; CodeNotice when there is none.
 func (r *Reader) Notice(ctx context.Context, id string) (record.Notice, error) {
-	row, err := db.One[noticeRow](r.db.Read(ctx).Where("id = ?", id), "the notice",
+	row, err := db.One[NoticeRow](r.db.Read(ctx).Where("id = ?", id), "the notice",
 		db.NotFound(CodeNotice, "未找到该公告"))
 	if err != nil {
 		return record.Notice{}, err
 	}
-	list, err := r.decodeNotices(ctx, []noticeRow{row})
+	list, err := r.decodeNotices(ctx, []NoticeRow{row})
 	if err != nil {
 		return record.Notice{}, err
 	}
@@ -103,7 +103,7 @@ func (r *Reader) Notice(ctx context.Context, id string) (record.Notice, error) {
 
 // CaseNotices returns the notices of a case, in the order in which they were published.
 func (r *Reader) CaseNotices(ctx context.Context, number string) ([]record.Notice, error) {
-	var rows []noticeRow
+	var rows []NoticeRow
 	if err := r.db.Read(ctx).Where("case_number = ?", number).Order("seq").Find(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the notices of the case: %w", err)
 	}
@@ -113,7 +113,7 @@ func (r *Reader) CaseNotices(ctx context.Context, number string) ([]record.Notic
 // decodeNotices decodes rows, and fills in each notice's Kind, ReplacedBy (the next version of its list) and what
 // early releases omitted. It masks identity numbers. That is done on reading, so it also holds for the notices of
 // earlier releases.
-func (r *Reader) decodeNotices(ctx context.Context, rows []noticeRow) ([]record.Notice, error) {
+func (r *Reader) decodeNotices(ctx context.Context, rows []NoticeRow) ([]record.Notice, error) {
 	var districts, numbers []string
 	for _, row := range rows {
 		if row.Version != "" && !slices.Contains(districts, row.District) {
@@ -124,7 +124,7 @@ func (r *Reader) decodeNotices(ctx context.Context, rows []noticeRow) ([]record.
 		}
 	}
 
-	var versions []listRow
+	var versions []ListRow
 	if len(districts) > 0 {
 		err := r.db.Read(ctx).Select("district, year, n, version").Where("district IN ?", districts).
 			Order("district, year, n").Find(&versions).Error
@@ -145,7 +145,7 @@ func (r *Reader) decodeNotices(ctx context.Context, rows []noticeRow) ([]record.
 		return nil, err
 	}
 
-	list, err := db.Convert(rows, func(row noticeRow) (record.Notice, error) {
+	list, err := db.Convert(rows, func(row NoticeRow) (record.Notice, error) {
 		n, err := DecodeOfCase[record.Notice](row.CaseNumber, row.Body)
 		if err != nil {
 			n, err = record.Notice{ID: row.ID, Case: row.CaseNumber, Title: damage.Title}, damage.Skip(ctx, err)

@@ -68,21 +68,21 @@ type outbox struct {
 }
 
 // isProcedureOpenToResidents reports whether c's procedure is one that residents may file, whoever has filed c itself.
-func (o *outbox) isProcedureOpenToResidents(c caseDoc) (bool, error) {
+func (o *outbox) isProcedureOpenToResidents(c CaseDoc) (bool, error) {
 	p, err := o.reader.procedureOf(o.tx, c)
 	return p != nil && p.Public, err
 }
 
-func readCaseDocs(tx *gorm.DB, numbers []string) ([]caseDoc, error) {
-	return db.Bodies[caseDoc](db.Fresh(tx).Table(casesTable).Where("number IN ?", numbers).Order("number"),
+func readCaseDocs(tx *gorm.DB, numbers []string) ([]CaseDoc, error) {
+	return db.Bodies[CaseDoc](db.Fresh(tx).Table(CasesTable).Where("number IN ?", numbers).Order("number"),
 		"the cases of messages")
 }
 
 // caseState returns f's case, procedure and tasks after e. It returns all tasks if e changes the phase, closes the
 // case, corrects it or may begin its work, none for a reminder, and otherwise those already loaded.
-func (r *Reader) caseState(tx *gorm.DB, f *fold, e procedure.Event) (notify.CaseState, error) {
-	state := notify.CaseState{Case: f.c.Case, Settled: f.proposed}
-	p, err := r.procedureOf(tx, f.c)
+func (r *Reader) caseState(tx *gorm.DB, f *Fold, e procedure.Event) (notify.CaseState, error) {
+	state := notify.CaseState{Case: f.Doc.Case, Settled: f.Proposed}
+	p, err := r.procedureOf(tx, f.Doc)
 	if err != nil {
 		return state, err
 	}
@@ -97,13 +97,13 @@ func (r *Reader) caseState(tx *gorm.DB, f *fold, e procedure.Event) (notify.Case
 		return state, err
 	}
 
-	read := f.tasks.loadedItems
+	read := f.Tasks.LoadedItems
 	mayBeginWork := e.Type == procedure.WaitClosed && state.Procedure.WorkAcceptance != nil
 	changesCase := e.Type == procedure.CasePhased || e.Type == procedure.CaseClosed || e.Type == procedure.CaseCorrected
 	if changesCase || mayBeginWork {
-		read = f.tasks.allItems
+		read = f.Tasks.AllItems
 		if state.Procedure.Board == procedure.Polls {
-			if state.Street, err = findStreetOffice(tx, f.c.Unit); err != nil {
+			if state.Street, err = findStreetOffice(tx, f.Doc.Unit); err != nil {
 				return state, err
 			}
 		}
@@ -114,11 +114,11 @@ func (r *Reader) caseState(tx *gorm.DB, f *fold, e procedure.Event) (notify.Case
 		return state, err
 	}
 
-	bySeq := func(a, b *item[taskDoc]) int { return cmp.Compare(a.seq, b.seq) }
+	bySeq := func(a, b *Item[TaskDoc]) int { return cmp.Compare(a.Seq, b.Seq) }
 	for _, it := range slices.SortedFunc(maps.Values(tasks), bySeq) {
-		state.Tasks = append(state.Tasks, it.value.Task)
-		if it.value.WasHeldBack {
-			state.HeldBack = append(state.HeldBack, it.value.ID)
+		state.Tasks = append(state.Tasks, it.Value.Task)
+		if it.Value.WasHeldBack {
+			state.HeldBack = append(state.HeldBack, it.Value.ID)
 		}
 	}
 
@@ -139,36 +139,36 @@ func findStreetOffice(tx *gorm.DB, unit string) (procedure.Holder, error) {
 }
 
 // addMessagesOf collects all messages that an event causes.
-func (o *outbox) addMessagesOf(f *fold, e procedure.Event) error {
+func (o *outbox) addMessagesOf(f *Fold, e procedure.Event) error {
 	task := func(id string) (record.Task, error) {
-		it, err := f.tasks.get(id)
+		it, err := f.Tasks.Get(id)
 		if err != nil {
 			return record.Task{}, err
 		}
 		if it == nil {
-			return record.Task{}, errUnknownReference(e, "待办", id)
+			return record.Task{}, UnknownReference(e, "待办", id)
 		}
-		return it.value.Task, nil
+		return it.Value.Task, nil
 	}
 
 	o.folded = append(o.folded, e)
 	if err := damage.Skip(o.tx.Statement.Context, o.addForStaff(f, e, task)); err != nil {
 		return fmt.Errorf("messages of event %d: %w", e.Seq, err)
 	}
-	m, told, err := notify.ResidentMessage(e, f.c.Case, task)
+	m, told, err := notify.ResidentMessage(e, f.Doc.Case, task)
 	if told {
-		told, err = o.isProcedureOpenToResidents(f.c)
+		told, err = o.isProcedureOpenToResidents(f.Doc)
 	}
 
 	if err != nil || !told {
 		return err
 	}
 	o.add(m)
-	return o.addForJoinedCases(m, f.c.Joined)
+	return o.addForJoinedCases(m, f.Doc.Joined)
 }
 
 // addForStaff collects an event's own message and its news. task looks up a task by id.
-func (o *outbox) addForStaff(f *fold, e procedure.Event, task func(id string) (record.Task, error)) error {
+func (o *outbox) addForStaff(f *Fold, e procedure.Event, task func(id string) (record.Task, error)) error {
 	if !notify.CausesMessage(e.Type) && !notify.MayBeNews(e) {
 		return nil
 	}

@@ -53,7 +53,7 @@ func privateOwner(number string) string { return "private fields " + number }
 // privateFields returns the private fields of a filing's procedure, with procedure.ObjectionField if it has
 // investigations. retained says that the law requires keeping them («retained» in its ui.json).
 func (r *Reader) privateFields(tx *gorm.DB, f procedure.Filing) (fields []string, retained bool, err error) {
-	var c caseDoc
+	var c CaseDoc
 	c.Kind = f.Kind
 	c.Version = f.Version
 	c.District = f.District

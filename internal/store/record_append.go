@@ -302,23 +302,23 @@ func linkNewEvents(parts []newEvents) (linkedEvents, error) {
 
 // derivedChanges is what the new events of a transaction change outside the logs.
 type derivedChanges struct {
-	rows   rowset       // the rows of the projections
+	rows   Rows         // the rows of the projections
 	forms  []searchForm // to index anew
 	closed []string     // the numbers of the cases that are closed now
 	ended  []string     // those of designed procedures that have just closed, whose amounts are final now
-	counts countDeltas
+	counts CountDeltas
 	outbox outbox
 }
 
 // foldNewEvents applies new events to the projections of their cases in memory, and returns what is to be written.
 func (s *Store) foldNewEvents(tx *gorm.DB, parts []newEvents) (*derivedChanges, error) {
 	heads := db.Map(parts, func(p newEvents) Head { return Head{Case: p.chain.CaseNumber, Seq: p.chain.Head} })
-	before, err := readProjections(tx, heads)
+	before, err := ReadStored(tx, heads)
 	if err != nil {
 		return nil, err
 	}
 
-	derived := &derivedChanges{counts: countDeltas{}, outbox: outbox{reader: s.reads, tx: tx}}
+	derived := &derivedChanges{counts: CountDeltas{}, outbox: outbox{reader: s.reads, tx: tx}}
 	for _, part := range parts {
 		if err := derived.addCase(before, part); err != nil {
 			return nil, err
@@ -328,17 +328,17 @@ func (s *Store) foldNewEvents(tx *gorm.DB, parts []newEvents) (*derivedChanges, 
 }
 
 // addCase folds the new events of one case into its projections, and adds the changes.
-func (d *derivedChanges) addCase(before projections, part newEvents) error {
-	folded, err := newFold(before, part.chain.CaseNumber)
+func (d *derivedChanges) addCase(before Stored, part newEvents) error {
+	folded, err := NewFold(before, part.chain.CaseNumber)
 	if err != nil {
 		return err
 	}
 
 	earlierMessages := len(d.outbox.messages)
-	if err := folded.apply(part.list, d.outbox.addMessagesOf); err != nil {
+	if err := folded.Apply(part.list, d.outbox.addMessagesOf); err != nil {
 		return err
 	}
-	if err := d.outbox.addGist(d.outbox.messages[earlierMessages:], folded.c, part.list); err != nil {
+	if err := d.outbox.addGist(d.outbox.messages[earlierMessages:], folded.Doc, part.list); err != nil {
 		return err
 	}
 	if err := d.outbox.noteWarnedPayments(folded, part.list); err != nil {
@@ -351,23 +351,23 @@ func (d *derivedChanges) addCase(before projections, part newEvents) error {
 		return err
 	}
 
-	if form, changed := formToIndex(folded.c, part.list); changed {
+	if form, changed := formToIndex(folded.Doc, part.list); changed {
 		d.forms = append(d.forms, form)
 	}
-	if !folded.c.State.Open() {
-		d.closed = append(d.closed, folded.number)
+	if !folded.Doc.State.Open() {
+		d.closed = append(d.closed, folded.Number)
 	}
 	isEnd := func(e procedure.Event) bool { return e.Type == procedure.CaseClosed }
-	if slices.ContainsFunc(part.list, isEnd) && !d.outbox.reader.isBuiltIn(folded.c.Kind) {
-		d.ended = append(d.ended, folded.number)
+	if slices.ContainsFunc(part.list, isEnd) && !d.outbox.reader.isBuiltIn(folded.Doc.Kind) {
+		d.ended = append(d.ended, folded.Number)
 	}
-	d.counts.addFold(folded)
-	return folded.collectRows(&d.rows)
+	d.counts.AddFold(folded)
+	return folded.CollectRows(&d.rows)
 }
 
 // writeDerived writes the projections, the search indexes, the counts and the outbox.
 func (s *Store) writeDerived(script *db.Script, derived *derivedChanges) error {
-	if err := derived.rows.write(script); err != nil {
+	if err := derived.rows.Write(script); err != nil {
 		return err
 	}
 	if err := s.saveFormWords(script.TX, derived.forms); err != nil {
@@ -381,7 +381,7 @@ func (s *Store) writeDerived(script *db.Script, derived *derivedChanges) error {
 			return err
 		}
 	}
-	if err := derived.counts.write(script); err != nil {
+	if err := derived.counts.Write(script); err != nil {
 		return err
 	}
 	return Enqueue(script, derived.outbox.messages)

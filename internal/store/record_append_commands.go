@@ -106,7 +106,7 @@ func findCommandEffects(parts []newEvents) map[string]*commandEffect {
 // precedesLifting reports whether e is a new deadline after a suspension. The operator's reason belongs to the end of
 // the suspension, which is recorded after it.
 func precedesLifting(e procedure.Event) bool {
-	return e.Type == procedure.ClockRedated && payloadOf[procedure.Clocked](e).Ground == procedure.GroundSuspension
+	return e.Type == procedure.ClockRedated && PayloadOf[procedure.Clocked](e).Ground == procedure.GroundSuspension
 }
 
 // settledValues returns the VALUES of settleCommands: each command's id, its last event, and its first event or 0. The

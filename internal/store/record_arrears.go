@@ -14,22 +14,22 @@ import (
 
 // noteArrears lists the arrears of a payment that is entered, or gets its true day, after its case has adopted a new
 // standard. A rebuild of the read tables leaves them unchanged.
-func (o *outbox) noteArrears(f *fold, appended []procedure.Event) error {
+func (o *outbox) noteArrears(f *Fold, appended []procedure.Event) error {
 	if !slices.ContainsFunc(appended, namesEarlierDay) {
 		return nil
 	}
-	p, err := o.reader.procedureOf(o.tx, f.c)
+	p, err := o.reader.procedureOf(o.tx, f.Doc)
 	if p == nil || p.Definition == "" || !slices.ContainsFunc(p.Stages, procedure.Stage.CanPay) {
 		return err
 	}
-	events, err := o.readMoneyEvents(f.c.Number, appended)
+	events, err := o.readMoneyEvents(f.Doc.Number, appended)
 	if err != nil {
 		return err
 	}
 
 	var added record.Arrears
 	add := func(a procedure.Arrear) {
-		added.Add(record.OpenArrear{Arrear: a, Case: f.c.Number, Since: appended[0].At})
+		added.Add(record.OpenArrear{Arrear: a, Case: f.Doc.Number, Since: appended[0].At})
 	}
 	earlier := slicex.Filter(events, func(e procedure.Event) bool { return e.Seq < appended[0].Seq })
 	for _, listed := range listArrears(*p, earlier) {

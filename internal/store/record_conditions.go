@@ -5,14 +5,14 @@ import (
 	"gongzhi/internal/store/jsonlike"
 )
 
-// mentionsStage matches at least the tasks of a stage. It reads the body as text, because the databases' JSON
+// MentionsStage matches at least the tasks of a stage. It reads the body as text, because the databases' JSON
 // functions fail the whole query for one damaged row.
-func mentionsStage(stage string) db.Condition {
+func MentionsStage(stage string) db.Condition {
 	return db.Where("body LIKE ?", jsonlike.TaskOfStage(stage))
 }
 
-// stillOpen is «open = TRUE» in a form that no index serves. Given a list of keys and that comparison, SQLite
+// StillOpen is «open = TRUE» in a form that no index serves. Given a list of keys and that comparison, SQLite
 // reads all open rows.
-const stillOpen = "open <> FALSE"
+const StillOpen = "open <> FALSE"
 
-const suspendedCase = `cases.body LIKE ` + jsonlike.CaseSuspended
+const SuspendedCase = `cases.body LIKE ` + jsonlike.CaseSuspended

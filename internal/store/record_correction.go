@@ -108,8 +108,8 @@ func (s *Store) keepErasedKey(
 		var earlier procedure.Registered
 		var written map[string]json.RawMessage
 		readable := json.Unmarshal(e.Data, &earlier) == nil && json.Unmarshal(e.Fields, &written) == nil
-		if readable && cmp.Or(earlier.Replaces, e.Seq) == p.Replaces && written[keyMember] != nil {
-			values[keyMember] = written[keyMember]
+		if readable && cmp.Or(earlier.Replaces, e.Seq) == p.Replaces && written[KeyMember] != nil {
+			values[KeyMember] = written[KeyMember]
 		}
 	}
 

@@ -17,17 +17,17 @@ import (
 func DecodeOfCase[V any](number, body string) (V, error) {
 	v, err := db.Decode[V](body)
 	if err != nil {
-		return v, &db.BadRowError{Name: "办件 " + number, Cause: damagedBy(number, err)}
+		return v, &db.BadRowError{Name: "办件 " + number, Cause: DamagedBy(number, err)}
 	}
 	return v, nil
 }
 
-func damagedBy(number string, cause error) error {
+func DamagedBy(number string, cause error) error {
 	return damage.Of(number, fmt.Errorf("%w（%w）", damage.ErrDerived, cause))
 }
 
-// scanOfCase decodes a row whose columns are a case number and a body.
-func scanOfCase[V any](rows *sql.Rows) (v V, _ error) {
+// ScanOfCase decodes a row whose columns are a case number and a body.
+func ScanOfCase[V any](rows *sql.Rows) (v V, _ error) {
 	var number, body string
 	if err := rows.Scan(&number, &body); err != nil {
 		return v, err
@@ -35,12 +35,12 @@ func scanOfCase[V any](rows *sql.Rows) (v V, _ error) {
 	return DecodeOfCase[V](number, body)
 }
 
-// withBodies makes a query of the table cases select the columns that listOfCases needs.
-func withBodies(q *gorm.DB) *gorm.DB { return q.Select("number AS case_number, body") }
+// WithBodies makes a query of the table cases select the columns that listOfCases needs.
+func WithBodies(q *gorm.DB) *gorm.DB { return q.Select("number AS case_number, body") }
 
-// listOfCases decodes the rows of a query that selects case_number and body. It returns the readable ones, together
+// ListOfCases decodes the rows of a query that selects case_number and body. It returns the readable ones, together
 // with an *each.Error if there are others. what names the rows in any other error.
-func listOfCases[V any](q *gorm.DB, what string) ([]V, error) {
+func ListOfCases[V any](q *gorm.DB, what string) ([]V, error) {
 	var rows []struct{ CaseNumber, Body string }
 	if err := q.Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read %s: %w", what, err)
@@ -51,7 +51,7 @@ func listOfCases[V any](q *gorm.DB, what string) ([]V, error) {
 	for _, row := range rows {
 		v, err := db.Decode[V](row.Body)
 		if err != nil {
-			unreadable.Add("办件 "+row.CaseNumber, damagedBy(row.CaseNumber, err))
+			unreadable.Add("办件 "+row.CaseNumber, DamagedBy(row.CaseNumber, err))
 			continue
 		}
 		list = append(list, v)
@@ -59,8 +59,8 @@ func listOfCases[V any](q *gorm.DB, what string) ([]V, error) {
 	return list, unreadable.OrNil()
 }
 
-// remains returns what the columns say of a case whose body is damaged.
-func (row caseRow) remains() record.Case {
+// Remains returns what the columns say of a case whose body is damaged.
+func (row CaseRow) Remains() record.Case {
 	c := record.Case{
 		Number:     row.Number,
 		Kind:       procedure.Kind(row.Kind),

@@ -74,11 +74,11 @@ func findLateHolder(tx *gorm.DB, p procedure.Reminded, before []procedure.Event)
 	for _, e := range slices.Backward(before) {
 		switch e.Type {
 		case procedure.TaskOpened:
-			if opened := payloadOf[procedure.Opened](e); opened.Task == p.Task {
+			if opened := PayloadOf[procedure.Opened](e); opened.Task == p.Task {
 				return opened.Holder, nil
 			}
 		case procedure.TaskMoved:
-			if moved := payloadOf[procedure.Moved](e); moved.Task == p.Task {
+			if moved := PayloadOf[procedure.Moved](e); moved.Task == p.Task {
 				return moved.Holder, nil
 			}
 		}

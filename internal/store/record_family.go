@@ -20,7 +20,7 @@ func (r *Reader) Family(ctx context.Context, s record.Scope, number string) (*re
 		return nil, err
 	}
 
-	var later []childCase
+	var later []ChildCase
 	if !of.State.Open() {
 		if later, err = r.readReapplications(ctx, number); err != nil {
 			return nil, err
@@ -31,7 +31,7 @@ func (r *Reader) Family(ctx context.Context, s record.Scope, number string) (*re
 		return nil, nil
 	}
 
-	var above caseDoc
+	var above CaseDoc
 	if of.Parent != "" {
 		if above, err = r.readCaseDoc(ctx, of.Parent); err != nil {
 			return nil, err
@@ -42,8 +42,8 @@ func (r *Reader) Family(ctx context.Context, s record.Scope, number string) (*re
 	for _, o := range slices.Concat(of.Children, above.Children, later) {
 		numbers = append(numbers, o.Number)
 	}
-	var rows []caseRow
-	mine := visibility.To(s, casesTable, "number")
+	var rows []CaseRow
+	mine := visibility.To(s, CasesTable, "number")
 	err = r.db.Read(ctx).Where(mine.SQL(), mine.Args()...).Where("number IN ?", numbers).Find(&rows).Error
 	if err != nil {
 		return nil, fmt.Errorf("read the linked cases: %w", err)
@@ -54,7 +54,7 @@ func (r *Reader) Family(ctx context.Context, s record.Scope, number string) (*re
 		return nil, err
 	}
 
-	seen := func(list []childCase) []record.Case { // in the order in which they were opened
+	seen := func(list []ChildCase) []record.Case { // in the order in which they were opened
 		found := []record.Case{}
 		for _, o := range list {
 			i := slices.IndexFunc(cases, func(c record.Case) bool { return c.Number == o.Number && o.Number != number })
@@ -66,7 +66,7 @@ func (r *Reader) Family(ctx context.Context, s record.Scope, number string) (*re
 	}
 
 	f := &record.Family{Children: seen(of.Children), Siblings: seen(above.Children), Later: seen(later)}
-	if parent := seen([]childCase{{Number: of.Parent}}); len(parent) > 0 {
+	if parent := seen([]ChildCase{{Number: of.Parent}}); len(parent) > 0 {
 		f.Parent = &parent[0]
 	}
 	return f, nil
@@ -74,13 +74,13 @@ func (r *Reader) Family(ctx context.Context, s record.Scope, number string) (*re
 
 // readReapplications returns the filings that reapply for the closed case number (再次申请, 重办), also withdrawn
 // and refused ones.
-func (r *Reader) readReapplications(ctx context.Context, number string) ([]childCase, error) {
+func (r *Reader) readReapplications(ctx context.Context, number string) ([]ChildCase, error) {
 	numbers, err := db.Column[string](
 		r.db.Read(ctx).Model(&filingRow{}).Where("reapplies = ?", number).Order("case_number"),
 		"case_number",
 		"the later cases",
 	)
-	return db.Map(numbers, func(n string) childCase { return childCase{Number: n} }), err
+	return db.Map(numbers, func(n string) ChildCase { return ChildCase{Number: n} }), err
 }
 
 // ChildrenEndingWith returns the numbers of a case's children, open or closed, that are marked to end if their
@@ -97,10 +97,10 @@ func (r *Reader) ChildrenEndingWith(ctx context.Context, number string) ([]strin
 }
 
 // readCaseDoc returns the projection of a case, or the zero value if it has none.
-func (r *Reader) readCaseDoc(ctx context.Context, number string) (caseDoc, error) {
-	docs, err := db.Bodies[caseDoc](r.db.Read(ctx).Table(casesTable).Where("number = ?", number), "the case")
+func (r *Reader) readCaseDoc(ctx context.Context, number string) (CaseDoc, error) {
+	docs, err := db.Bodies[CaseDoc](r.db.Read(ctx).Table(CasesTable).Where("number = ?", number), "the case")
 	if err != nil || len(docs) == 0 {
-		return caseDoc{}, err
+		return CaseDoc{}, err
 	}
 	return docs[0], nil
 }

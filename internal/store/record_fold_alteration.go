@@ -11,8 +11,8 @@ import (
 // This file finds the events that alter a case after the fact, which auditors can list: corrections, and answers and
 // notices that are dated back. Moved deadlines are found by foldWithLateness.
 
-// alterationRow says that an event has altered a case.
-type alterationRow struct {
+// AlterationRow says that an event has altered a case.
+type AlterationRow struct {
 	CaseNumber string `gorm:"primaryKey"`
 	Seq        int64  `gorm:"primaryKey;autoIncrement:false"`
 	How        string `gorm:"primaryKey"`
@@ -21,53 +21,53 @@ type alterationRow struct {
 	isRetracted bool
 }
 
-func (alterationRow) TableName() string { return alterationsTable }
+func (AlterationRow) TableName() string { return AlterationsTable }
 
 // examine collects the alterations that e makes. It must be called before e is folded.
-func (f *fold) examine(e procedure.Event) error {
+func (f *Fold) examine(e procedure.Event) error {
 	switch e.Type {
 	case procedure.CaseCorrected:
-		f.noteAlteration(e, record.AlteredByCorrection)
+		f.NoteAlteration(e, record.AlteredByCorrection)
 	case procedure.TaskAnswered:
 		return withPayload(examineAnswer)(f, e)
 	case procedure.NoticePlaced:
-		return f.examinePlacement(e, payloadOf[procedure.Placed](e))
+		return f.examinePlacement(e, PayloadOf[procedure.Placed](e))
 	}
 	return nil
 }
 
 // examinePlacement records an alteration if a notice is dated back, or if its later day postpones an open task.
-func (f *fold) examinePlacement(e procedure.Event, placed procedure.Placed) error {
+func (f *Fold) examinePlacement(e procedure.Event, placed procedure.Placed) error {
 	if !placed.Day.IsZero() {
-		f.noteAlteration(e, record.AlteredByEarlierDay)
+		f.NoteAlteration(e, record.AlteredByEarlierDay)
 	}
 	if !placed.Postpones {
 		return nil
 	}
 
-	tasks, err := f.tasks.currentItems()
+	tasks, err := f.Tasks.currentItems()
 	for _, it := range tasks {
-		if it.value.State == record.TaskOpen && it.value.Due != nil {
-			f.noteAlteration(e, record.AlteredOwnDeadline)
+		if it.Value.State == record.TaskOpen && it.Value.Due != nil {
+			f.NoteAlteration(e, record.AlteredOwnDeadline)
 			break
 		}
 	}
 	return err
 }
 
-func (f *fold) noteAlteration(e procedure.Event, how record.Alteration) {
-	f.alterations = append(f.alterations, alterationRow{
-		CaseNumber: f.number,
+func (f *Fold) NoteAlteration(e procedure.Event, how record.Alteration) {
+	f.alterations = append(f.alterations, AlterationRow{
+		CaseNumber: f.Number,
 		Seq:        e.Seq,
 		How:        string(how),
-		Day:        dayNumberOf(e.At),
+		Day:        DayNumberOf(e.At),
 	})
 }
 
 // retractAlteration takes back what noteAlteration has noted for the event seq.
-func (f *fold) retractAlteration(seq int64, how record.Alteration) {
-	f.alterations = append(f.alterations, alterationRow{
-		CaseNumber:  f.number,
+func (f *Fold) retractAlteration(seq int64, how record.Alteration) {
+	f.alterations = append(f.alterations, AlterationRow{
+		CaseNumber:  f.Number,
 		Seq:         seq,
 		How:         string(how),
 		isRetracted: true,
@@ -75,43 +75,43 @@ func (f *fold) retractAlteration(seq int64, how record.Alteration) {
 }
 
 // examineAnswer records an alteration if an answer is dated back to an earlier day.
-func examineAnswer(f *fold, e procedure.Event, p procedure.Answered) error {
+func examineAnswer(f *Fold, e procedure.Event, p procedure.Answered) error {
 	if p.Happened != nil {
-		f.noteAlteration(e, record.AlteredByEarlierDay)
+		f.NoteAlteration(e, record.AlteredByEarlierDay)
 	}
 	return nil
 }
 
-// alterationsMatching returns the table and the WHERE clause of the rows that f selects. They have the
+// AlterationsMatching returns the table and the WHERE clause of the rows that f selects. They have the
 // column case_number.
-func alterationsMatching(f record.AlterationFilter) db.Condition {
+func AlterationsMatching(f record.AlterationFilter) db.Condition {
 	if f.How == record.AlteredPayment {
-		return db.Where("warned_payments WHERE case_number <> ''").And(daysMatching(f))
+		return db.Where("warned_payments WHERE case_number <> ''").And(DaysMatching(f))
 	}
-	return db.Where("alterations WHERE how = ?", string(f.How)).And(daysMatching(f))
+	return db.Where("alterations WHERE how = ?", string(f.How)).And(DaysMatching(f))
 }
 
-// daysMatching returns the condition that the column day is in the period of f.
-func daysMatching(f record.AlterationFilter) db.Condition {
+// DaysMatching returns the condition that the column day is in the period of f.
+func DaysMatching(f record.AlterationFilter) db.Condition {
 	c := db.Where("1 = 1")
 	if !f.From.IsZero() {
-		c = c.And(db.Where("day >= ?", dayNumber(f.From)))
+		c = c.And(db.Where("day >= ?", DayNumber(f.From)))
 	}
 	if !f.To.IsZero() {
-		c = c.And(db.Where("day <= ?", dayNumber(f.To)))
+		c = c.And(db.Where("day <= ?", DayNumber(f.To)))
 	}
 	return c
 }
 
-// alteredCases returns a query for the numbers of the cases that f selects, in the column case_number.
-func alteredCases(f record.AlterationFilter) db.Condition {
-	c := alterationsMatching(f)
+// AlteredCases returns a query for the numbers of the cases that f selects, in the column case_number.
+func AlteredCases(f record.AlterationFilter) db.Condition {
+	c := AlterationsMatching(f)
 	return db.Where("SELECT DISTINCT case_number FROM "+c.SQL(), c.Args()...)
 }
 
 // saveAlterations writes the new rows, and then deletes the retracted ones.
-func saveAlterations(tx *gorm.DB, rows []alterationRow) error {
-	var noted, retracted []alterationRow
+func saveAlterations(tx *gorm.DB, rows []AlterationRow) error {
+	var noted, retracted []AlterationRow
 	for _, row := range rows {
 		if row.isRetracted {
 			retracted = append(retracted, row)

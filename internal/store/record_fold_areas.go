@@ -17,7 +17,7 @@ type areaRow struct {
 	CaseNumber string `gorm:"primaryKey"`
 }
 
-func (areaRow) TableName() string { return areasTable }
+func (areaRow) TableName() string { return AreasTable }
 
 // pathPrefixes returns a path and those above it: «/T/», «/T/XW/», «/T/XW/XW-01/».
 func pathPrefixes(path string) []string {
@@ -30,8 +30,8 @@ func pathPrefixes(path string) []string {
 	return paths
 }
 
-// inAreaOf is the condition that a row of case_areas lies in a unit's subtree, whether or not its case is confined.
-func inAreaOf(unit string) db.Condition {
+// InAreaOf is the condition that a row of case_areas lies in a unit's subtree, whether or not its case is confined.
+func InAreaOf(unit string) db.Condition {
 	return db.Where(
 		"path IN ((SELECT path FROM units WHERE code = ?), (SELECT CAST(? AS TEXT) || path FROM units WHERE code = ?))",
 		unit, record.ConfinedArea(""), unit,
@@ -40,12 +40,12 @@ func inAreaOf(unit string) db.Condition {
 
 // saveAreas links each holder's case to the path of the holder's unit, and to the paths above it. A case that holders
 // marks as confined is linked to the confined areas instead.
-func saveAreas(tx *gorm.DB, holders []holderRow) error {
+func saveAreas(tx *gorm.DB, holders []HolderRow) error {
 	if len(holders) == 0 {
 		return nil
 	}
 
-	codes := db.Map(holders, func(h holderRow) string { return h.Unit })
+	codes := db.Map(holders, func(h HolderRow) string { return h.Unit })
 	units, err := UnitsByCode(tx, codes)
 	if err != nil {
 		return err
@@ -75,15 +75,15 @@ func saveAreas(tx *gorm.DB, holders []holderRow) error {
 	return db.ErrorOf(db.Once(tx, "path", "case_number").CreateInBatches(rows, 500), "write the places of cases")
 }
 
-// recomputeAreas rewrites the areaRows of every case that one of the units has ever held. Call it when units are
+// RecomputeAreas rewrites the areaRows of every case that one of the units has ever held. Call it when units are
 // created or moved.
-func recomputeAreas(tx *gorm.DB, units ...string) error {
+func RecomputeAreas(tx *gorm.DB, units ...string) error {
 	if len(units) == 0 {
 		return nil
 	}
 
 	var numbers []string
-	err := tx.Model(&holderRow{}).Distinct("case_number").Where("unit IN ?", units).Pluck("case_number", &numbers).Error
+	err := tx.Model(&HolderRow{}).Distinct("case_number").Where("unit IN ?", units).Pluck("case_number", &numbers).Error
 	if err != nil {
 		return fmt.Errorf("read the cases of the unit: %w", err)
 	}
@@ -92,7 +92,7 @@ func recomputeAreas(tx *gorm.DB, units ...string) error {
 		if err := tx.Where("case_number IN ?", part).Delete(&areaRow{}).Error; err != nil {
 			return fmt.Errorf("clear the places of cases: %w", err)
 		}
-		var holders []holderRow
+		var holders []HolderRow
 		if err := tx.Where("case_number IN ?", part).Find(&holders).Error; err != nil {
 			return fmt.Errorf("read the holders of cases: %w", err)
 		}

@@ -13,7 +13,7 @@ import (
 // returnTarget returns the stage to which answer p of task t sends the case back, or "". For an explicit return (退回)
 // that is p.ReturnTo. Otherwise it is a stage to which the answer leads, if the case first entered it earlier than the
 // answering stage. Examples are a request for missing documents, funds that have not arrived, and a recount.
-func (f *fold) returnTarget(t *taskDoc, p procedure.Answered) (string, error) {
+func (f *Fold) returnTarget(t *TaskDoc, p procedure.Answered) (string, error) {
 	if p.Answer == procedure.Return {
 		return p.ReturnTo, nil
 	}
@@ -22,17 +22,17 @@ func (f *fold) returnTarget(t *taskDoc, p procedure.Answered) (string, error) {
 	if i < 0 || len(t.Options[i].Then) == 0 {
 		return "", nil
 	}
-	here, err := f.stages.get(stageKey(p.Stage, 1))
+	here, err := f.stages.Get(StageKey(p.Stage, 1))
 	if err != nil || here == nil {
 		return "", err
 	}
 
 	for _, next := range t.Options[i].Then {
-		there, err := f.stages.get(stageKey(next, 1))
+		there, err := f.stages.Get(StageKey(next, 1))
 		if err != nil {
 			return "", err
 		}
-		if there != nil && there.seq < here.seq {
+		if there != nil && there.Seq < here.Seq {
 			return next, nil
 		}
 	}
@@ -41,7 +41,7 @@ func (f *fold) returnTarget(t *taskDoc, p procedure.Answered) (string, error) {
 }
 
 // findReturns returns the counter of the case's returns from one stage to another, or nil.
-func (c *caseDoc) findReturns(from, to string) *returnCount {
+func (c *CaseDoc) findReturns(from, to string) *returnCount {
 	i := slices.IndexFunc(c.Returns, func(r returnCount) bool { return r.From == from && r.To == to })
 	if i < 0 {
 		return nil
@@ -51,7 +51,7 @@ func (c *caseDoc) findReturns(from, to string) *returnCount {
 
 // countReturn counts a return of the case from one stage to another, unless it has counted one for this round
 // of the stage from.
-func (c *caseDoc) countReturn(from, to string, round int, at time.Time) {
+func (c *CaseDoc) countReturn(from, to string, round int, at time.Time) {
 	r := c.findReturns(from, to)
 	switch {
 	case r == nil:
@@ -63,7 +63,7 @@ func (c *caseDoc) countReturn(from, to string, round int, at time.Time) {
 }
 
 // uncountReturn undoes countReturn for an answer that was taken back (撤回).
-func (c *caseDoc) uncountReturn(from, to string, round int) {
+func (c *CaseDoc) uncountReturn(from, to string, round int) {
 	if r := c.findReturns(from, to); r != nil && r.Round == round && r.N > 0 {
 		r.N--
 		r.Round--
@@ -71,7 +71,7 @@ func (c *caseDoc) uncountReturn(from, to string, round int) {
 }
 
 // maxReturns returns the highest number of times that the case was returned between the same two stages.
-func (c caseDoc) maxReturns() int {
+func (c CaseDoc) maxReturns() int {
 	most := 0
 	for _, r := range c.Returns {
 		most = max(most, r.N)

@@ -17,14 +17,14 @@ import (
 // This file applies ("folds") the events about a case as a whole to the tables that pages read. These events concern
 // its state, stages, deadlines ("clocks"), waits and publications.
 
-func foldCaseStarted(f *fold, e procedure.Event, p procedure.Started) error {
-	if f.c.Number != "" {
-		return db.Invalid(CodeEvent, "办件 %s 已开始，不能再次开始", f.number)
+func foldCaseStarted(f *Fold, e procedure.Event, p procedure.Started) error {
+	if f.Doc.Number != "" {
+		return db.Invalid(CodeEvent, "办件 %s 已开始，不能再次开始", f.Number)
 	}
 
 	by := p.Filing.Initiator
-	f.c.Case = record.Case{
-		Number:        f.number,
+	f.Doc.Case = record.Case{
+		Number:        f.Number,
 		Kind:          p.Filing.Kind,
 		Version:       p.Filing.Version,
 		Title:         p.Title,
@@ -43,7 +43,7 @@ func foldCaseStarted(f *fold, e procedure.Event, p procedure.Started) error {
 	}
 
 	if p.Filing.Parent != nil {
-		f.c.Parent = p.Filing.Parent.Case
+		f.Doc.Parent = p.Filing.Parent.Case
 	}
 
 	if unit := p.Filing.KeptFrom; unit != "" {
@@ -54,7 +54,7 @@ func foldCaseStarted(f *fold, e procedure.Event, p procedure.Started) error {
 		}
 	}
 
-	if !f.c.IsPersonal() {
+	if !f.Doc.IsPersonal() {
 		f.addHolder(procedure.Holder{Unit: by.Unit, Role: by.Role})
 	}
 	for _, user := range []string{by.User, by.For} {
@@ -67,56 +67,56 @@ func foldCaseStarted(f *fold, e procedure.Event, p procedure.Started) error {
 }
 
 // foldCasePhased sets the state of a case that enters another phase, such as execution.
-func foldCasePhased(f *fold, _ procedure.Event, p procedure.Phased) error {
-	f.c.State = p.State
+func foldCasePhased(f *Fold, _ procedure.Event, p procedure.Phased) error {
+	f.Doc.State = p.State
 	return nil
 }
 
 // foldCaseWithdrawn marks a withdrawn case that stays open for its payment.
-func foldCaseWithdrawn(f *fold, e procedure.Event, p procedure.Closed) error {
-	f.c.WithdrawnAt = new(db.Clean(e.At))
+func foldCaseWithdrawn(f *Fold, e procedure.Event, p procedure.Closed) error {
+	f.Doc.WithdrawnAt = new(db.Clean(e.At))
 	p.Outcome.State = procedure.Withdrawn
 	return foldCaseStopped(f, e, p)
 }
 
 // foldCaseStopped names the end of a case that stays open for its payment. The first end is the one that counts.
-func foldCaseStopped(f *fold, _ procedure.Event, p procedure.Closed) error {
+func foldCaseStopped(f *Fold, _ procedure.Event, p procedure.Closed) error {
 	ending := cmp.Or(p.Outcome.Cause.Title(), p.Outcome.State.Ending())
-	f.c.EndName = cmp.Or(f.c.EndName, ending+"，待结清经费")
+	f.Doc.EndName = cmp.Or(f.Doc.EndName, ending+"，待结清经费")
 	return nil
 }
 
-func foldCaseClosed(f *fold, e procedure.Event, p procedure.Closed) error {
-	f.c.State = p.Outcome.State
-	f.c.Result = p.Outcome.Result
-	f.c.EndCause = p.Outcome.Cause
-	f.c.EndName = p.Outcome.Cause.Title()
-	f.c.ClosedAt = new(db.Clean(e.At))
-	f.c.WithdrawnAt = nil
-	f.c.Suspended = nil
-	f.c.Correction = nil
+func foldCaseClosed(f *Fold, e procedure.Event, p procedure.Closed) error {
+	f.Doc.State = p.Outcome.State
+	f.Doc.Result = p.Outcome.Result
+	f.Doc.EndCause = p.Outcome.Cause
+	f.Doc.EndName = p.Outcome.Cause.Title()
+	f.Doc.ClosedAt = new(db.Clean(e.At))
+	f.Doc.WithdrawnAt = nil
+	f.Doc.Suspended = nil
+	f.Doc.Correction = nil
 	return nil
 }
 
 // foldReceiptSetAside replaces the result of a refusal that had ended already. An open one closes with that result.
-func foldReceiptSetAside(f *fold, e procedure.Event, p procedure.Overruled) error {
-	if f.c.State.Open() {
+func foldReceiptSetAside(f *Fold, e procedure.Event, p procedure.Overruled) error {
+	if f.Doc.State.Open() {
 		return nil
 	}
 	outcome := p.Outcome(e.At)
-	f.c.Result = outcome.Result
-	f.c.EndCause = outcome.Cause
-	f.c.EndName = outcome.Cause.Title()
+	f.Doc.Result = outcome.Result
+	f.Doc.EndCause = outcome.Cause
+	f.Doc.EndName = outcome.Cause.Title()
 	return nil
 }
 
 // foldCaseCopied stores a copy for information (抄送), and lets its recipient see the case.
-func foldCaseCopied(f *fold, e procedure.Event, p procedure.Copied) error {
+func foldCaseCopied(f *Fold, e procedure.Event, p procedure.Copied) error {
 	f.addHolder(p.To)
 	return f.copies.put(p.Copy, e.Seq, record.Copy{
 		ID:        p.Copy,
-		Case:      f.number,
-		CaseTitle: f.c.Title,
+		Case:      f.Number,
+		CaseTitle: f.Doc.Title,
 		To:        p.To,
 		Why:       p.Remark(),
 		From:      e.Actor.Title(),
@@ -124,31 +124,31 @@ func foldCaseCopied(f *fold, e procedure.Event, p procedure.Copied) error {
 	})
 }
 
-func foldCaseSuspended(f *fold, e procedure.Event, p procedure.Suspended) error {
+func foldCaseSuspended(f *Fold, e procedure.Event, p procedure.Suspended) error {
 	return f.setSuspension(&procedure.Suspension{By: e.Actor.Title(), Since: db.Clean(p.Since), Why: e.Note})
 }
 
-func foldCaseContinued(f *fold, _ procedure.Event, _ procedure.Suspended) error {
+func foldCaseContinued(f *Fold, _ procedure.Event, _ procedure.Suspended) error {
 	return f.setSuspension(nil)
 }
 
 // setSuspension marks a case and its open tasks as suspended, or with nil as continued.
-func (f *fold) setSuspension(s *procedure.Suspension) error {
-	f.c.Suspended = s
-	tasks, err := f.tasks.currentItems()
+func (f *Fold) setSuspension(s *procedure.Suspension) error {
+	f.Doc.Suspended = s
+	tasks, err := f.Tasks.currentItems()
 	for _, it := range tasks {
-		if it.value.Unfinished() {
-			it.value.Suspended, it.dirty = s, true
+		if it.Value.Unfinished() {
+			it.Value.Suspended, it.dirty = s, true
 		}
 	}
 	return err
 }
 
-func stageKey(stage string, round int) string { return fmt.Sprintf("%s/%d", stage, round) }
+func StageKey(stage string, round int) string { return fmt.Sprintf("%s/%d", stage, round) }
 
-func foldStageEntered(f *fold, e procedure.Event, p procedure.Entered) error {
-	f.c.Segment = p.Segment
-	return f.stages.put(stageKey(p.Stage, p.Round), e.Seq, record.Stage{
+func foldStageEntered(f *Fold, e procedure.Event, p procedure.Entered) error {
+	f.Doc.Segment = p.Segment
+	return f.stages.put(StageKey(p.Stage, p.Round), e.Seq, record.Stage{
 		Stage:   p.Stage,
 		Title:   p.Title,
 		Segment: p.Segment,
@@ -157,21 +157,21 @@ func foldStageEntered(f *fold, e procedure.Event, p procedure.Entered) error {
 	})
 }
 
-func foldStageLeft(f *fold, e procedure.Event, p procedure.Left) error {
-	s, err := f.stages.edit(stageKey(p.Stage, p.Round))
+func foldStageLeft(f *Fold, e procedure.Event, p procedure.Left) error {
+	s, err := f.stages.edit(StageKey(p.Stage, p.Round))
 	if err != nil {
 		return err
 	}
 	if s == nil {
-		return errUnknownReference(e, "环节", p.Stage)
+		return UnknownReference(e, "环节", p.Stage)
 	}
 	s.Left, s.Text = new(db.Clean(e.At)), p.Text
 	return nil
 }
 
-func foldClockStarted(f *fold, e procedure.Event, p procedure.Clocked) error {
+func foldClockStarted(f *Fold, e procedure.Event, p procedure.Clocked) error {
 	return f.deadlines.put(p.Clock, e.Seq, record.Deadline{
-		Case:     f.number,
+		Case:     f.Number,
 		Clock:    p.Clock,
 		Title:    p.Title,
 		Basis:    p.Basis,
@@ -181,14 +181,14 @@ func foldClockStarted(f *fold, e procedure.Event, p procedure.Clocked) error {
 }
 
 // foldClockState returns the handler that sets a clock to a state: paused (with its ground), running or stopped.
-func foldClockState(state string) func(f *fold, e procedure.Event, p procedure.Clocked) error {
-	return func(f *fold, e procedure.Event, p procedure.Clocked) error {
+func foldClockState(state string) func(f *Fold, e procedure.Event, p procedure.Clocked) error {
+	return func(f *Fold, e procedure.Event, p procedure.Clocked) error {
 		d, err := f.deadlines.edit(p.Clock)
 		if err != nil {
 			return err
 		}
 		if d == nil {
-			return errUnknownReference(e, "期限", p.Clock)
+			return UnknownReference(e, "期限", p.Clock)
 		}
 
 		if state != "paused" {
@@ -222,13 +222,13 @@ func openPause(d *calendar.Deadline, from time.Time, ground string) {
 }
 
 // foldClockRedated stores a recomputed deadline. The clock stays running or paused.
-func foldClockRedated(f *fold, e procedure.Event, p procedure.Clocked) error {
+func foldClockRedated(f *Fold, e procedure.Event, p procedure.Clocked) error {
 	d, err := f.deadlines.edit(p.Clock)
 	if err != nil {
 		return err
 	}
 	if d == nil {
-		return errUnknownReference(e, "期限", p.Clock)
+		return UnknownReference(e, "期限", p.Clock)
 	}
 	d.Deadline, d.Basis = p.Deadline, p.Basis // an extension has its own legal basis
 	isByOffice := e.Actor.Role == procedure.AdmissionOffice && p.Clock == procedure.EmergencyClock
@@ -237,10 +237,10 @@ func foldClockRedated(f *fold, e procedure.Event, p procedure.Clocked) error {
 	return nil
 }
 
-func foldWaitOpened(f *fold, e procedure.Event, p procedure.Waiting) error {
-	f.c.Segment = cmp.Or(p.Segment, f.c.Segment)
+func foldWaitOpened(f *Fold, e procedure.Event, p procedure.Waiting) error {
+	f.Doc.Segment = cmp.Or(p.Segment, f.Doc.Segment)
 	return f.waits.put(fmt.Sprintf("%s/%d", p.Wait, e.Seq), e.Seq, record.Wait{
-		Case:         f.number,
+		Case:         f.Number,
 		Wait:         p.Wait,
 		What:         p.What,
 		For:          p.For,
@@ -252,32 +252,32 @@ func foldWaitOpened(f *fold, e procedure.Event, p procedure.Waiting) error {
 	})
 }
 
-func foldWaitClosed(f *fold, e procedure.Event, p procedure.Waiting) error {
+func foldWaitClosed(f *Fold, e procedure.Event, p procedure.Waiting) error {
 	items, err := f.waits.currentItems()
 	if err != nil {
 		return err
 	}
 
-	var last *item[record.Wait]
+	var last *Item[record.Wait]
 	for _, it := range items {
-		if it.value.Wait == p.Wait && (last == nil || it.seq > last.seq) {
+		if it.Value.Wait == p.Wait && (last == nil || it.Seq > last.Seq) {
 			last = it
 		}
 	}
 
 	if last == nil {
-		return errUnknownReference(e, "等待事项", p.Wait)
+		return UnknownReference(e, "等待事项", p.Wait)
 	}
 	at := db.Clean(e.At)
-	last.value.Closed, last.dirty = &at, true
-	if w := completeLegacyWait(last.value); !w.Outside {
-		f.putWaitSpell(fmt.Sprintf("wait/%s/%d", p.Wait, last.seq), w.AwaitedParty, w.Since, at)
+	last.Value.Closed, last.dirty = &at, true
+	if w := CompleteLegacyWait(last.Value); !w.Outside {
+		f.putWaitSpell(fmt.Sprintf("wait/%s/%d", p.Wait, last.Seq), w.AwaitedParty, w.Since, at)
 	}
 
 	return nil
 }
 
-func foldNoticePosted(f *fold, e procedure.Event, p procedure.Posted) error {
+func foldNoticePosted(f *Fold, e procedure.Event, p procedure.Posted) error {
 	p = p.Recorded(e)
 	text := p.Text
 	if e.Actor.IsSystem() && e.Note != "" { // added by completeNotice
@@ -290,8 +290,8 @@ func foldNoticePosted(f *fold, e procedure.Event, p procedure.Posted) error {
 
 	return f.notices.put(p.Notice, e.Seq, record.Notice{
 		ID:         p.Notice,
-		Case:       f.number,
-		District:   cmp.Or(p.District, f.c.District),
+		Case:       f.Number,
+		District:   cmp.Or(p.District, f.Doc.District),
 		Title:      p.Title,
 		Text:       text,
 		From:       db.Clean(p.From),
@@ -311,7 +311,7 @@ func foldNoticePosted(f *fold, e procedure.Event, p procedure.Posted) error {
 	})
 }
 
-func foldListPublished(f *fold, e procedure.Event, p procedure.Published) error {
+func foldListPublished(f *Fold, e procedure.Event, p procedure.Published) error {
 	changes := numberAddedItems(p.Version, p.Changes)
 	if e.Actor.IsSystem() && len(e.Fields) > 0 { // added by completeListEntry
 		w, err := db.Decode[procedure.Work](string(e.Fields))
@@ -319,18 +319,18 @@ func foldListPublished(f *fold, e procedure.Event, p procedure.Published) error 
 			return err
 		}
 		for i, c := range changes {
-			if writesOwnItem(c, f.number) {
+			if WritesOwnItem(c, f.Number) {
 				changes[i].Item = w.ApplyTo(c.Item)
 			}
 		}
 	}
 
-	row, err := newListRow(record.ListVersion{
+	row, err := NewListRow(record.ListVersion{
 		District:  p.District,
 		Version:   p.Version,
 		Base:      p.Base,
 		Why:       p.Why,
-		Case:      f.number,
+		Case:      f.Number,
 		Published: db.Clean(e.At),
 	}, changes)
 	if err != nil {
@@ -341,18 +341,18 @@ func foldListPublished(f *fold, e procedure.Event, p procedure.Published) error 
 	return nil
 }
 
-// errUnknownReference refuses an event that names something that its case does not have. Only a bug in a
+// UnknownReference refuses an event that names something that its case does not have. Only a bug in a
 // workflow causes that.
-func errUnknownReference(e procedure.Event, what, name string) error {
+func UnknownReference(e procedure.Event, what, name string) error {
 	return db.Invalid(CodeReference, "记录第 %d 项（%s）所指的%s %.80q 不存在", e.Seq, e.Type, what, name)
 }
 
-type childCase struct {
+type ChildCase struct {
 	Number string `json:"number"`
 	Ends   bool   `json:"ends,omitempty"` // the child ends if its parent ends early
 }
 
-func foldChildOpened(f *fold, _ procedure.Event, p procedure.Child) error {
-	f.c.Children = append(f.c.Children, childCase{Number: p.Case, Ends: p.Ends})
+func foldChildOpened(f *Fold, _ procedure.Event, p procedure.Child) error {
+	f.Doc.Children = append(f.Doc.Children, ChildCase{Number: p.Case, Ends: p.Ends})
 	return nil
 }

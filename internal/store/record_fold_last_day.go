@@ -10,7 +10,7 @@ import (
 // foldTaskDeadline gives a task its new deadline. The clock does that when a task which reached its holder on the last
 // day is still open at the end of that day. The holder is not late then, but the deadline has been missed, and whoever
 // handed the task on that day is late. The same holds for a deadline that has passed during a suspension.
-func foldTaskDeadline(f *fold, e procedure.Event, p procedure.Redated) error {
+func foldTaskDeadline(f *Fold, e procedure.Event, p procedure.Redated) error {
 	t, err := f.editTask(e, p.Task)
 	if err != nil {
 		return err
@@ -26,7 +26,7 @@ func foldTaskDeadline(f *fold, e procedure.Event, p procedure.Redated) error {
 
 // missLastDay notes that t has missed its deadline. A period of one round that is only a default leaves no mark, unless
 // somebody is late or the procedure counts it.
-func (f *fold) missLastDay(t *taskDoc, o procedure.Overdue) {
+func (f *Fold) missLastDay(t *TaskDoc, o procedure.Overdue) {
 	if !o.Counts && o.HandedOnBy == nil && (record.Deadline{Clock: t.Clock}).IsOfOneRound() {
 		return
 	}
@@ -46,12 +46,12 @@ func (f *fold) missLastDay(t *taskDoc, o procedure.Overdue) {
 }
 
 // excuseHandover takes the delay of whoever handed t on out of the reports, since the work was done on his last day.
-func (f *fold) excuseHandover(t *taskDoc) {
+func (f *Fold) excuseHandover(t *TaskDoc) {
 	if t.HandedOnBy == nil {
 		return
 	}
 
-	withoutEnd := taskDoc{Task: record.Task{
+	withoutEnd := TaskDoc{Task: record.Task{
 		ID:       t.ID + "/" + t.HandedOnBy.Unit,
 		Stage:    t.Stage,
 		Holder:   *t.HandedOnBy,

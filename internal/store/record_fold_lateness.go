@@ -36,12 +36,12 @@ type caseLateness struct {
 const oneStep = time.Hour
 
 // foldWithLateness folds e with its handler, and notes the deadlines that are missed or taken back by it.
-func (f *fold) foldWithLateness(e procedure.Event, h handler) error {
+func (f *Fold) foldWithLateness(e procedure.Event, h handler) error {
 	f.followExcuse(e)
 	f.followAct(e)
 	switch e.Type {
 	case procedure.CaseStarted:
-		f.c.IsDerived = true
+		f.Doc.IsDerived = true
 	case procedure.CaseJoined:
 		f.followJoin(e)
 	case procedure.ClockStarted, procedure.ClockPaused, procedure.ClockResumed, procedure.ClockRedated,
@@ -58,15 +58,15 @@ func (f *fold) foldWithLateness(e procedure.Event, h handler) error {
 
 // followExcuse sets ExcusedAt at an act that may move passed deadlines, and clears it when the consequences of
 // that act are over.
-func (f *fold) followExcuse(e procedure.Event) {
-	switch since := f.c.ExcusedAt; {
+func (f *Fold) followExcuse(e procedure.Event) {
+	switch since := f.Doc.ExcusedAt; {
 	case f.isExcuse(e):
-		f.c.ExcusedAt = new(db.Clean(e.At))
+		f.Doc.ExcusedAt = new(db.Clean(e.At))
 	case since == nil:
 	case !e.Actor.IsSystem(), e.At.Sub(*since) > oneStep:
-		f.c.ExcusedAt = nil
-	case e.Type == procedure.TaskClosed && payloadOf[procedure.Dropped](e).Reason() == procedure.DropCaseEnded:
-		f.c.ExcusedAt = nil // who has ended the case is recorded only after its tasks
+		f.Doc.ExcusedAt = nil
+	case e.Type == procedure.TaskClosed && PayloadOf[procedure.Dropped](e).Reason() == procedure.DropCaseEnded:
+		f.Doc.ExcusedAt = nil // who has ended the case is recorded only after its tasks
 	}
 }
 
@@ -74,32 +74,32 @@ func (f *fold) followExcuse(e procedure.Event) {
 // correction, an operator's extension or lifted suspension, the days that a held hearing gets back, a new calendar and
 // the move of an election day. A correction qualifies because the superior confirms it whenever it moves a passed
 // deadline, so one that goes back only at a confirmer's request does not qualify.
-func (f *fold) isExcuse(e procedure.Event) bool {
+func (f *Fold) isExcuse(e procedure.Event) bool {
 	switch e.Type {
 	case procedure.CaseCorrected:
-		proposal := payloadOf[procedure.Corrected](e).Proposal
-		return proposal != 0 && proposal != f.c.Reconsidered
+		proposal := PayloadOf[procedure.Corrected](e).Proposal
+		return proposal != 0 && proposal != f.Doc.Reconsidered
 	case procedure.ClockRedated:
-		return e.Actor != procedure.SystemEngine || payloadOf[procedure.Clocked](e).Ground == procedure.GroundHold
+		return e.Actor != procedure.SystemEngine || PayloadOf[procedure.Clocked](e).Ground == procedure.GroundHold
 	case procedure.TaskAnswered:
-		return record.MovesElectionDay(f.c.Kind, payloadOf[procedure.Answered](e))
+		return record.MovesElectionDay(f.Doc.Kind, PayloadOf[procedure.Answered](e))
 	}
 	return false
 }
 
 // isExcused reports whether the current event may move or lift a passed deadline without leaving it missed.
-func (f *fold) isExcused(due time.Time) bool {
-	return f.c.ExcusedAt != nil && !due.After(*f.c.ExcusedAt)
+func (f *Fold) isExcused(due time.Time) bool {
+	return f.Doc.ExcusedAt != nil && !due.After(*f.Doc.ExcusedAt)
 }
 
 // countMissed adds n to the number of the case's missed deadlines.
-func (f *fold) countMissed(n int) {
-	f.c.MissedCount += n
-	f.c.WasLate = f.c.MissedCount > 0
+func (f *Fold) countMissed(n int) {
+	f.Doc.MissedCount += n
+	f.Doc.WasLate = f.Doc.MissedCount > 0
 }
 
-// payloadOf returns what can be read of an event's payload. The event's handler refuses an unreadable one.
-func payloadOf[P any](e procedure.Event) (p P) {
+// PayloadOf returns what can be read of an event's payload. The event's handler refuses an unreadable one.
+func PayloadOf[P any](e procedure.Event) (p P) {
 	_ = json.Unmarshal(e.Data, &p)
 	return p
 }

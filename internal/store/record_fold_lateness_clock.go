@@ -15,8 +15,8 @@ import (
 
 // judgeClock applies an event of a clock with the handler h. It marks the clock as missed if it had run out and is now
 // paused, moved or stopped.
-func (f *fold) judgeClock(e procedure.Event, h handler) error {
-	it, err := f.deadlines.get(payloadOf[struct{ Clock string }](e).Clock)
+func (f *Fold) judgeClock(e procedure.Event, h handler) error {
+	it, err := f.deadlines.Get(PayloadOf[struct{ Clock string }](e).Clock)
 	if err != nil {
 		return err
 	}
@@ -24,11 +24,11 @@ func (f *fold) judgeClock(e procedure.Event, h handler) error {
 		return h(f, e)
 	}
 
-	was := it.value
+	was := it.Value
 	if err := h(f, e); err != nil {
 		return err
 	}
-	d := &it.value
+	d := &it.Value
 	d.Missed = was.Missed // also if it has started anew
 	if err := f.judgeOwnPeriod(e, was, *d); err != nil {
 		return err
@@ -44,7 +44,7 @@ func (f *fold) judgeClock(e procedure.Event, h handler) error {
 
 	isMoved := isPaused || d.Deadline.Open || d.Deadline.Due.After(was.Deadline.Due)
 	if isMoved && !f.isAnnouncedExtension(e, was) {
-		f.noteAlteration(e, record.AlteredDeadline)
+		f.NoteAlteration(e, record.AlteredDeadline)
 	}
 
 	if isOwed, err := f.isOwed(was); !isOwed || err != nil {
@@ -71,8 +71,8 @@ func (f *fold) judgeClock(e procedure.Event, h handler) error {
 
 // isAnnouncedExtension reports whether e is the workflow's own extension of a period that only has to pass, such as a
 // voting period with too few ballots. That follows a published rule, so no person has altered anything.
-func (f *fold) isAnnouncedExtension(e procedure.Event, d record.Deadline) bool {
-	return e.Type == procedure.ClockRedated && e.Actor == procedure.SystemEngine && d.OnlyRunsOut(f.c.Kind)
+func (f *Fold) isAnnouncedExtension(e procedure.Event, d record.Deadline) bool {
+	return e.Type == procedure.ClockRedated && e.Actor == procedure.SystemEngine && d.OnlyRunsOut(f.Doc.Kind)
 }
 
 // hadRunOut reports whether the period of the clock was had passed when it got the deadline next. One that was paused
@@ -95,12 +95,12 @@ func isPausedBefore(d calendar.Deadline, due time.Time) bool {
 
 // markBackfilledPause lists the pause e, which was entered after its clock's deadline and begins before it. The tasks
 // that only this day keeps timely count as backfilled (事后补录).
-func (f *fold) markBackfilledPause(e procedure.Event, clock string) error {
-	f.noteAlteration(e, record.AlteredByBackfill)
+func (f *Fold) markBackfilledPause(e procedure.Event, clock string) error {
+	f.NoteAlteration(e, record.AlteredByBackfill)
 
-	tasks, err := f.tasks.currentItems()
+	tasks, err := f.Tasks.currentItems()
 	for _, it := range tasks {
-		t := &it.value
+		t := &it.Value
 		if t.Clock != clock || !t.Unfinished() || t.Missed != nil {
 			continue
 		}
@@ -116,16 +116,16 @@ func (f *fold) markBackfilledPause(e procedure.Event, clock string) error {
 
 // isOwed reports whether the clock d is still running and is a deadline that somebody must meet. The period of a
 // display is not, because the case only waits for it to pass.
-func (f *fold) isOwed(d record.Deadline) (bool, error) {
-	if d.Stopped != nil || d.OnlyRunsOut(f.c.Kind) {
+func (f *Fold) isOwed(d record.Deadline) (bool, error) {
+	if d.Stopped != nil || d.OnlyRunsOut(f.Doc.Kind) {
 		return false, nil
 	}
 	if d.IsOfOneRound() {
 		return true, nil
 	}
-	waits, err := f.waits.allItems()
+	waits, err := f.waits.AllItems()
 	for _, it := range waits {
-		if d.IsAwaitedBy(it.value) {
+		if d.IsAwaitedBy(it.Value) {
 			return false, nil
 		}
 	}
@@ -134,10 +134,10 @@ func (f *fold) isOwed(d record.Deadline) (bool, error) {
 
 // isMetByAnswer reports whether a task that ends the clock d counts as timely although its answer was recorded
 // after the deadline.
-func (f *fold) isMetByAnswer(d record.Deadline) (bool, error) {
-	tasks, err := f.tasks.currentItems()
+func (f *Fold) isMetByAnswer(d record.Deadline) (bool, error) {
+	tasks, err := f.Tasks.currentItems()
 	for _, it := range tasks {
-		t := &it.value
+		t := &it.Value
 		wasNeverHeldLate := t.Clock == d.Clock && t.hasArrivedOverdue() && t.Missed == nil
 		if (t.IsDayKnownAbove || wasNeverHeldLate) && d.IsMetByEarlierDayOf(t.Task) {
 			return true, nil
@@ -152,7 +152,7 @@ func (f *fold) isMetByAnswer(d record.Deadline) (bool, error) {
 
 // missClock marks d as having missed the deadline that it had before the event (was). The clock of a single round does
 // not add to the case's count of missed deadlines, because its tasks do.
-func (f *fold) missClock(d *record.Deadline, was record.Deadline) {
+func (f *Fold) missClock(d *record.Deadline, was record.Deadline) {
 	if d.Missed == nil && !d.IsOfOneRound() {
 		f.countMissed(1)
 	}
@@ -163,13 +163,13 @@ func (f *fold) missClock(d *record.Deadline, was record.Deadline) {
 
 // excuseStoppedPeriods clears the missed mark of the clocks that the task t has stopped, if t's corrected day is within
 // their deadlines.
-func (f *fold) excuseStoppedPeriods(t record.Task) error {
-	clocks, err := f.deadlines.allItems()
+func (f *Fold) excuseStoppedPeriods(t record.Task) error {
+	clocks, err := f.deadlines.AllItems()
 	if err != nil {
 		return err
 	}
 	for _, it := range clocks {
-		if d := it.value; d.IsMetByEarlierDayOf(t) {
+		if d := it.Value; d.IsMetByEarlierDayOf(t) {
 			if err := f.excuseClock(d.Clock, d.Deadline.Due); err != nil {
 				return err
 			}
@@ -179,13 +179,13 @@ func (f *fold) excuseStoppedPeriods(t record.Task) error {
 }
 
 // excuseClock clears a clock's missed mark if it refers to the deadline due. A mark for another deadline stays.
-func (f *fold) excuseClock(clock string, due time.Time) error {
-	it, err := f.deadlines.get(clock)
-	if it == nil || it.value.Missed == nil || !it.value.Missed.Due.Equal(db.Clean(due)) {
+func (f *Fold) excuseClock(clock string, due time.Time) error {
+	it, err := f.deadlines.Get(clock)
+	if it == nil || it.Value.Missed == nil || !it.Value.Missed.Due.Equal(db.Clean(due)) {
 		return err
 	}
 	it.markDirty().Missed = nil
-	if !it.value.IsOfOneRound() {
+	if !it.Value.IsOfOneRound() {
 		f.countMissed(-1)
 	}
 	return nil

@@ -13,36 +13,36 @@ import (
 
 // taskChange is a task before and after an event.
 type taskChange struct {
-	*fold
+	*Fold
 	event procedure.Event
-	was   taskDoc
-	task  *taskDoc
+	was   TaskDoc
+	task  *TaskDoc
 }
 
 // judgeTask applies an event of a task with the handler h. It records whether the task has missed its deadline, and
 // attributes the delay to whoever held the task.
-func (f *fold) judgeTask(e procedure.Event, h handler) error {
-	id := payloadOf[struct{ Task string }](e).Task
-	c := taskChange{fold: f, event: e}
+func (f *Fold) judgeTask(e procedure.Event, h handler) error {
+	id := PayloadOf[struct{ Task string }](e).Task
+	c := taskChange{Fold: f, event: e}
 	if e.Type != procedure.TaskOpened {
-		it, err := f.tasks.get(id)
+		it, err := f.Tasks.Get(id)
 		if err != nil {
 			return err
 		}
 		if it != nil {
-			c.was = it.value
+			c.was = it.Value
 		}
 	}
 
 	if err := h(f, e); err != nil {
 		return err
 	}
-	it, err := f.tasks.get(id)
-	if it == nil || it.value.Stage == procedure.ConfirmationStage { // that is no step of the procedure
+	it, err := f.Tasks.Get(id)
+	if it == nil || it.Value.Stage == procedure.ConfirmationStage { // that is no step of the procedure
 		return err
 	}
 
-	c.task = &it.value
+	c.task = &it.Value
 	if err := c.judge(); err != nil {
 		return err
 	}
@@ -66,7 +66,7 @@ func (c taskChange) judge() error {
 			c.list()
 		}
 	default: // its holder stops working on it
-		wasHolderLate := payloadOf[struct{ Late bool }](c.event).Late
+		wasHolderLate := PayloadOf[struct{ Late bool }](c.event).Late
 		if wasHolderLate || c.wasOverdue() {
 			c.miss(wasHolderLate || !c.was.Unmanned)
 		}
@@ -81,17 +81,17 @@ func (c taskChange) wasOverdue() bool {
 }
 
 // list adds the event to the case's alterations, which auditors review, as a change of a deadline that had passed.
-func (c taskChange) list() { c.noteAlteration(c.event, record.AlteredDeadline) }
+func (c taskChange) list() { c.NoteAlteration(c.event, record.AlteredDeadline) }
 
 // judgeRepetition records an alteration (see list) if the new task repeats a late one and has more time.
 func (c taskChange) judgeRepetition() error {
 	t := c.task
-	if t.Round < 2 || t.Added != "" || t.Overdue != nil || !c.c.WasLate {
+	if t.Round < 2 || t.Added != "" || t.Overdue != nil || !c.Doc.WasLate {
 		return nil
 	}
-	tasks, err := c.tasks.currentItems()
+	tasks, err := c.Tasks.currentItems()
 	for _, it := range tasks {
-		earlier := &it.value
+		earlier := &it.Value
 		if t.repeats(earlier) && earlier.Missed != nil && givesMoreTime(t.Due, earlier.Missed.Due) {
 			c.list()
 			break
@@ -101,7 +101,7 @@ func (c taskChange) judgeRepetition() error {
 }
 
 // repeats reports whether t is the next round of the same work.
-func (t *taskDoc) repeats(earlier *taskDoc) bool {
+func (t *TaskDoc) repeats(earlier *TaskDoc) bool {
 	return earlier.Stage == t.Stage &&
 		earlier.Round == t.Round-1 &&
 		earlier.Set == t.Set &&
@@ -129,7 +129,7 @@ func (c taskChange) judgeAnswer() error {
 	}
 
 	// The superior has confirmed such a day or has a copy of it, also if a correction has made the answer timely.
-	isKnownAbove := c.proposed.HasAnswerTo(t.ID) || c.was.Late || c.isBackfill()
+	isKnownAbove := c.Proposed.HasAnswerTo(t.ID) || c.was.Late || c.isBackfill()
 	if (isKnownAbove && t.Missed != nil) || c.wasOverdue() {
 		c.list()
 	}
@@ -149,9 +149,9 @@ func (c taskChange) judgeAnswer() error {
 func (c taskChange) isBackfill() bool {
 	switch c.event.Type {
 	case procedure.TaskAnswered:
-		return payloadOf[struct{ Happened procedure.Happened }](c.event).Happened.Backfilled
+		return PayloadOf[struct{ Happened procedure.Happened }](c.event).Happened.Backfilled
 	case procedure.OpinionCorrected:
-		return payloadOf[struct{ Day procedure.CorrectedDay }](c.event).Day.Backfilled
+		return PayloadOf[struct{ Day procedure.CorrectedDay }](c.event).Day.Backfilled
 	}
 	return false
 }
@@ -162,7 +162,7 @@ func (c taskChange) markBackfill() {
 	t := c.task
 	isBackfill := c.isBackfill() && !t.Late
 	if isBackfill {
-		c.noteAlteration(c.event, record.AlteredByBackfill)
+		c.NoteAlteration(c.event, record.AlteredByBackfill)
 	}
 
 	t.Backfilled = isBackfill || (t.Backfilled && !t.Late)
@@ -172,7 +172,7 @@ func (c taskChange) markBackfill() {
 }
 
 // hasArrivedOverdue reports whether the deadline of the task's stage had passed when the task opened.
-func (t *taskDoc) hasArrivedOverdue() bool {
+func (t *TaskDoc) hasArrivedOverdue() bool {
 	return t.Added == "" && t.Overdue != nil && !t.OpenedAt.Before(t.Overdue.Due)
 }
 
@@ -209,8 +209,8 @@ func (c taskChange) judgeNewDeadline() error {
 		return nil
 	}
 
-	clock, err := c.deadlines.get(t.Clock)
-	isPausedInTime := t.Paused && clock != nil && isPausedBefore(clock.value.Deadline, *c.was.Due)
+	clock, err := c.deadlines.Get(t.Clock)
+	isPausedInTime := t.Paused && clock != nil && isPausedBefore(clock.Value.Deadline, *c.was.Due)
 	if !isPausedInTime || !t.Backfilled {
 		c.miss(!c.was.Unmanned)
 		c.list()
@@ -249,7 +249,7 @@ func (c taskChange) wasOwed() bool {
 	case procedure.DropTakenBack, procedure.DropSeated: // its answer has been judged, or it never had a holder
 		return false
 	case procedure.DropMoot: // an offer to act has no card, or ends with its deadline
-		return c.was.Card == red && c.event.At.Sub(*c.was.Due) >= oneStep
+		return c.was.Card == Red && c.event.At.Sub(*c.was.Due) >= oneStep
 	}
 	return true
 }
@@ -261,9 +261,9 @@ func (c taskChange) isAnsweredByColleague() (bool, error) {
 	if t.Sign != procedure.Any || t.Added != "" {
 		return false, nil
 	}
-	tasks, err := c.tasks.currentItems()
+	tasks, err := c.Tasks.currentItems()
 	for _, it := range tasks {
-		o := &it.value
+		o := &it.Value
 		isSameRound := o.Stage == t.Stage && o.Round == t.Round && o.Lane == t.Lane
 		if isSameRound && o.State == record.TaskDone && o.Added == "" {
 			return true, nil
@@ -336,6 +336,6 @@ func (c taskChange) chargeHolders() {
 		t.Late = true
 		c.putTaskSpell(t)
 	case t.Paused:
-		t.Card = red
+		t.Card = Red
 	}
 }

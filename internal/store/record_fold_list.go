@@ -11,9 +11,9 @@ import (
 	"gongzhi/internal/store/db"
 )
 
-// listRow is one version of a district's list. An imported version stores all its items. A version that a case has
+// ListRow is one version of a district's list. An imported version stores all its items. A version that a case has
 // published stores only the changes to the previous version, and is derived from that case's events.
-type listRow struct {
+type ListRow struct {
 	District   string `gorm:"primaryKey"`
 	Year       int    `gorm:"primaryKey;autoIncrement:false"`
 	N          int    `gorm:"primaryKey;autoIncrement:false"`
@@ -26,29 +26,29 @@ type listRow struct {
 	Changes    string
 }
 
-func (listRow) TableName() string { return listsTable }
+func (ListRow) TableName() string { return ListsTable }
 
 // parseVersion splits a list version such as «2026.3» into year and number.
 func parseVersion(version string) (year, n int, err error) {
 	a, b, ok := strings.Cut(version, ".")
 	year, err1 := strconv.Atoi(a)
 	n, err2 := strconv.Atoi(b)
-	if !ok || err1 != nil || err2 != nil || year < 1 || n < 1 || formatListVersion(year, n) != version {
+	if !ok || err1 != nil || err2 != nil || year < 1 || n < 1 || FormatListVersion(year, n) != version {
 		return 0, 0, db.Invalid(CodeVersion, "清单版本 %.40q 无效：应形如 2026.3", version)
 	}
 	return year, n, nil
 }
 
-func formatListVersion(year, n int) string { return fmt.Sprintf("%d.%d", year, n) }
+func FormatListVersion(year, n int) string { return fmt.Sprintf("%d.%d", year, n) }
 
-func newListRow(v record.ListVersion, changes []procedure.ListChange) (listRow, error) {
+func NewListRow(v record.ListVersion, changes []procedure.ListChange) (ListRow, error) {
 	year, n, err := parseVersion(v.Version)
 	if err != nil {
-		return listRow{}, err
+		return ListRow{}, err
 	}
 
 	body, err := db.Encode(append([]procedure.ListChange{}, changes...))
-	return listRow{
+	return ListRow{
 		District:   v.District,
 		Year:       year,
 		N:          n,
@@ -62,7 +62,7 @@ func newListRow(v record.ListVersion, changes []procedure.ListChange) (listRow, 
 	}, err
 }
 
-func (r listRow) toListVersion() (record.ListVersion, error) {
+func (r ListRow) ToListVersion() (record.ListVersion, error) {
 	return record.ListVersion{
 		District:  r.District,
 		Version:   r.Version,
@@ -82,15 +82,15 @@ func numberAddedItems(version string, changes []procedure.ListChange) []procedur
 	for i := range changes {
 		if changes[i].Op == "add" && changes[i].Item.No == "" {
 			n++
-			changes[i].Item.No = itemNumber(version, n)
+			changes[i].Item.No = ItemNumber(version, n)
 		}
 	}
 	return changes
 }
 
-func itemNumber(version string, n int) string { return fmt.Sprintf("%s-%d", version, n) }
+func ItemNumber(version string, n int) string { return fmt.Sprintf("%s-%d", version, n) }
 
-// writesOwnItem reports whether a change of the list adds or corrects the work that the case itself has applied for.
-func writesOwnItem(c procedure.ListChange, number string) bool {
+// WritesOwnItem reports whether a change of the list adds or corrects the work that the case itself has applied for.
+func WritesOwnItem(c procedure.ListChange, number string) bool {
 	return c.Op != "remove" && c.Item.Case == number
 }

@@ -4,10 +4,10 @@ import "gongzhi/internal/procedure"
 
 // foldCaseMigrated gives a case and its open tasks another version of their definition. Tasks that have
 // ended keep theirs.
-func foldCaseMigrated(f *fold, e procedure.Event, p procedure.Migrated) error {
-	f.c.Version = p.To
+func foldCaseMigrated(f *Fold, e procedure.Event, p procedure.Migrated) error {
+	f.Doc.Version = p.To
 	if e.CarriedForm() != nil {
-		f.c.Amended = append(f.c.Amended, e.Seq)
+		f.Doc.Amended = append(f.Doc.Amended, e.Seq)
 	}
 
 	for _, renewed := range p.Tasks {
@@ -24,14 +24,14 @@ func foldCaseMigrated(f *fold, e procedure.Event, p procedure.Migrated) error {
 			t.Options = renewed.Options
 		}
 
-		s, err := f.stages.edit(stageKey(t.Stage, t.Round))
+		s, err := f.stages.edit(StageKey(t.Stage, t.Round))
 		if err != nil {
 			return err
 		}
 		if s != nil {
 			s.Title = renewed.Title
 			s.Segment = renewed.Segment
-			f.c.Segment = renewed.Segment
+			f.Doc.Segment = renewed.Segment
 		}
 	}
 

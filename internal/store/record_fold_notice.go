@@ -5,9 +5,9 @@ import (
 	"gongzhi/internal/store/db"
 )
 
-// noticeRow is a notice: a public announcement made by a case, or by the import of a district's list of community work.
+// NoticeRow is a notice: a public announcement made by a case, or by the import of a district's list of community work.
 // While it is public, every official may read it, even without access to the case (see readableNotices).
-type noticeRow struct {
+type NoticeRow struct {
 	CaseNumber    string `gorm:"primaryKey"`
 	ID            string `gorm:"primaryKey"`
 	Seq           int64
@@ -20,12 +20,12 @@ type noticeRow struct {
 	Body          string
 }
 
-func (noticeRow) TableName() string { return noticesTable }
+func (NoticeRow) TableName() string { return NoticesTable }
 
-func newNoticeRow(number, id string, seq int64, n record.Notice) (noticeRow, error) {
+func NewNoticeRow(number, id string, seq int64, n record.Notice) (NoticeRow, error) {
 	body, err := db.Encode(n)
 	shown := n.Masked()
-	return noticeRow{
+	return NoticeRow{
 		CaseNumber:    number,
 		ID:            id,
 		Seq:           seq,

@@ -35,60 +35,60 @@ func isLater(due, than time.Time) bool { return due.Sub(than) > leastGain }
 
 // followAct notes an act of a person, and forgets it when its consequences are over. A confirmed correction is
 // not one person's.
-func (f *fold) followAct(e procedure.Event) {
-	isOver := f.c.Act != nil && e.At.Sub(f.c.Act.At) > oneStep
+func (f *Fold) followAct(e procedure.Event) {
+	isOver := f.Doc.Act != nil && e.At.Sub(f.Doc.Act.At) > oneStep
 	switch {
-	case e.Type == procedure.CaseCorrected && payloadOf[procedure.Corrected](e).Proposal != 0,
+	case e.Type == procedure.CaseCorrected && PayloadOf[procedure.Corrected](e).Proposal != 0,
 		e.Actor == procedure.SystemSchedule:
-		f.c.Act = nil
+		f.Doc.Act = nil
 	case e.Type == procedure.TaskRead: // it has no consequences
 	case e.Actor.IsStaff():
-		f.c.Act = &personalAct{User: e.Actor.User, Unit: e.Actor.Unit, Role: e.Actor.Role, At: db.Clean(e.At)}
+		f.Doc.Act = &personalAct{User: e.Actor.User, Unit: e.Actor.Unit, Role: e.Actor.Role, At: db.Clean(e.At)}
 	case isOver, !e.Actor.IsSystem():
-		f.c.Act = nil
+		f.Doc.Act = nil
 	}
 }
 
 // followJoin treats the return of a joined case (并案) as a consequence of the act that has joined it, unless
 // an official separates it. The record of this case does not say who has ended or revised the other one, and it
 // may be the same person.
-func (f *fold) followJoin(e procedure.Event) {
-	joined := payloadOf[procedure.Joined](e)
+func (f *Fold) followJoin(e procedure.Event) {
+	joined := PayloadOf[procedure.Joined](e)
 	if joined.Into == "" { // this is the lead case
 		return
 	}
 
 	if !joined.Undone {
-		if act := f.c.Act; act != nil {
-			f.c.JoiningAct = &personalAct{User: act.User, Unit: act.Unit, Role: act.Role}
+		if act := f.Doc.Act; act != nil {
+			f.Doc.JoiningAct = &personalAct{User: act.User, Unit: act.Unit, Role: act.Role}
 		}
 		return
 	}
 
-	if f.c.JoiningAct != nil && !e.Actor.IsStaff() {
-		f.c.Act = f.c.JoiningAct
-		f.c.Act.At = db.Clean(e.At)
+	if f.Doc.JoiningAct != nil && !e.Actor.IsStaff() {
+		f.Doc.Act = f.Doc.JoiningAct
+		f.Doc.Act.At = db.Clean(e.At)
 	}
-	f.c.JoiningAct = nil
+	f.Doc.JoiningAct = nil
 }
 
 // judgeOwnPeriod notes that the current action pauses or extends a running period of the whole case. If the acting
 // person holds an open task, it records that as an alteration.
-func (f *fold) judgeOwnPeriod(e procedure.Event, was, is record.Deadline) error {
+func (f *Fold) judgeOwnPeriod(e procedure.Event, was, is record.Deadline) error {
 	isPaused := e.Type == procedure.ClockPaused
 	if e.Type == procedure.ClockResumed && !is.Deadline.Open {
 		f.endOwnPause(is.Clock, is.Deadline.Due)
 	}
 	isMoved := isPaused || isLater(is.Deadline.Due, was.Deadline.Due)
-	if f.c.Act == nil || !isMoved || was.State != "running" || was.IsOfOneRound() || was.OnlyRunsOut(f.c.Kind) {
+	if f.Doc.Act == nil || !isMoved || was.State != "running" || was.IsOfOneRound() || was.OnlyRunsOut(f.Doc.Kind) {
 		return nil
 	}
 
-	f.c.Act.MovedPeriod = true
-	tasks, err := f.tasks.currentItems()
+	f.Doc.Act.MovedPeriod = true
+	tasks, err := f.Tasks.currentItems()
 	for _, it := range tasks {
-		if it.value.State == record.TaskOpen && f.isOwnPost(it.value.Holder, tasks) {
-			f.noteAlteration(e, record.AlteredOwnDeadline)
+		if it.Value.State == record.TaskOpen && f.isOwnPost(it.Value.Holder, tasks) {
+			f.NoteAlteration(e, record.AlteredOwnDeadline)
 			if isPaused {
 				f.beginOwnPause(e, is.Clock, was.Deadline.Due)
 			}
@@ -101,7 +101,7 @@ func (f *fold) judgeOwnPeriod(e procedure.Event, was, is record.Deadline) error 
 
 // judgeOwnTask records an alteration if a task gets more time from an action of its own holder.
 func (c taskChange) judgeOwnTask() error {
-	t, act := c.task, c.c.Act
+	t, act := c.task, c.Doc.Act
 	isRedated := c.event.Type == procedure.TaskRedated
 	if isRedated && t.Due != nil {
 		c.endOwnPause(t.ID, *t.Due)
@@ -118,9 +118,9 @@ func (c taskChange) judgeOwnTask() error {
 		return nil
 	}
 
-	tasks, err := c.tasks.currentItems()
+	tasks, err := c.Tasks.currentItems()
 	if (gainsTime || c.restartsAlone(tasks)) && c.isOwnPost(t.Holder, tasks) {
-		c.noteAlteration(c.event, record.AlteredOwnDeadline)
+		c.NoteAlteration(c.event, record.AlteredOwnDeadline)
 		if t.Paused {
 			c.beginOwnPause(c.event, t.ID, *c.was.Due)
 		}
@@ -132,18 +132,18 @@ func (c taskChange) judgeOwnTask() error {
 // restartsAlone reports whether the new task is due later than the last round of its stage, and nobody but the acting
 // person has answered a step between them. It does not matter how the case came back to the stage. A round that ended
 // in silence or became moot is ignored.
-func (c taskChange) restartsAlone(tasks map[string]*item[taskDoc]) bool {
+func (c taskChange) restartsAlone(tasks map[string]*Item[TaskDoc]) bool {
 	t := c.task
 	var lastRound, lastOfOthers int64 // the events that have opened them
 	for _, it := range tasks {
-		o := &it.value
+		o := &it.Value
 		wasOwed := o.ClosedFor() != procedure.DropSilent && o.ClosedFor() != procedure.DropMoot
 		isOtherStep := o.Stage != t.Stage && o.Stage != procedure.ConfirmationStage && o.Lane == t.Lane && o.Added == ""
 		switch {
 		case t.repeats(o) && wasOwed && o.Due != nil && isLater(*t.Due, *o.Due):
-			lastRound = max(lastRound, it.seq)
-		case isOtherStep && o.State == record.TaskDone && o.ActorUser != c.c.Act.User:
-			lastOfOthers = max(lastOfOthers, it.seq)
+			lastRound = max(lastRound, it.Seq)
+		case isOtherStep && o.State == record.TaskDone && o.ActorUser != c.Doc.Act.User:
+			lastOfOthers = max(lastOfOthers, it.Seq)
 		}
 	}
 	return lastRound > lastOfOthers
@@ -151,34 +151,34 @@ func (c taskChange) restartsAlone(tasks map[string]*item[taskDoc]) bool {
 
 // beginOwnPause remembers that e was recorded as an alteration because it paused the task or clock id. A pause is
 // recorded at once, because it may never end.
-func (f *fold) beginOwnPause(e procedure.Event, id string, due time.Time) {
-	if f.c.OwnPauses == nil {
-		f.c.OwnPauses = map[string]ownPause{}
+func (f *Fold) beginOwnPause(e procedure.Event, id string, due time.Time) {
+	if f.Doc.OwnPauses == nil {
+		f.Doc.OwnPauses = map[string]ownPause{}
 	}
-	f.c.OwnPauses[id] = ownPause{Seq: e.Seq, Due: db.Clean(due)}
+	f.Doc.OwnPauses[id] = ownPause{Seq: e.Seq, Due: db.Clean(due)}
 }
 
 // endOwnPause retracts the alteration for the pause of the task or clock id, if the new deadline is no later than the
 // old one.
-func (f *fold) endOwnPause(id string, due time.Time) {
-	if pause, isListed := f.c.OwnPauses[id]; isListed && !isLater(due, pause.Due) {
+func (f *Fold) endOwnPause(id string, due time.Time) {
+	if pause, isListed := f.Doc.OwnPauses[id]; isListed && !isLater(due, pause.Due) {
 		f.retractAlteration(pause.Seq, record.AlteredOwnDeadline)
 	}
-	delete(f.c.OwnPauses, id)
+	delete(f.Doc.OwnPauses, id)
 }
 
 // isOwnPost reports whether the acting person is the holder h, or has acted in that post: now, in filing the case,
 // or on one of tasks.
-func (f *fold) isOwnPost(h procedure.Holder, tasks map[string]*item[taskDoc]) bool {
-	act := f.c.Act
+func (f *Fold) isOwnPost(h procedure.Holder, tasks map[string]*Item[TaskDoc]) bool {
+	act := f.Doc.Act
 	if h.User != "" {
 		return h.User == act.User
 	}
 	isPost := func(unit string, role procedure.Role) bool { return h.Unit == unit && (h.Role == "" || h.Role == role) }
 	for _, it := range tasks {
-		if t := &it.value; t.ActorUser == act.User && isPost(t.Holder.Unit, t.Holder.Role) {
+		if t := &it.Value; t.ActorUser == act.User && isPost(t.Holder.Unit, t.Holder.Role) {
 			return true
 		}
 	}
-	return isPost(act.Unit, act.Role) || (f.c.Initiator == act.User && isPost(f.c.Unit, f.c.InitiatorRole))
+	return isPost(act.Unit, act.Role) || (f.Doc.Initiator == act.User && isPost(f.Doc.Unit, f.Doc.InitiatorRole))
 }

@@ -19,8 +19,8 @@ import (
 // stored as a separate entry that belongs to one case. So cases that write the same row do not wait for each other, and
 // the entries of one case can be recomputed without the others.
 
-// registerEntryRow is one event, or one imported row, that wrote into a register.
-type registerEntryRow struct {
+// RegisterEntryRow is one event, or one imported row, that wrote into a register.
+type RegisterEntryRow struct {
 	CaseNumber string `gorm:"primaryKey"`
 	Seq        int64  `gorm:"primaryKey;autoIncrement:false"`
 	District   string
@@ -41,17 +41,17 @@ type registerEntryRow struct {
 	withdrawn bool // saveEntries deletes it
 }
 
-// storedCell is a cell with its value, or a private one with the field of the case that has the value.
-type storedCell struct {
+// StoredCell is a cell with its value, or a private one with the field of the case that has the value.
+type StoredCell struct {
 	record.RegisterCell
 	Field string `json:"field,omitempty"`
 }
 
-func (registerEntryRow) TableName() string { return entriesTable }
+func (RegisterEntryRow) TableName() string { return EntriesTable }
 
-// normalValue returns a form value as the text that is compared and searched. It is empty for a field that
+// NormalValue returns a form value as the text that is compared and searched. It is empty for a field that
 // was not filled in.
-func normalValue(value json.RawMessage) string {
+func NormalValue(value json.RawMessage) string {
 	var text string
 	if json.Unmarshal(value, &text) != nil {
 		text = string(value)
@@ -66,7 +66,7 @@ func normalValue(value json.RawMessage) string {
 
 // foldRegisterEntered adds an entry to a register, unless e's actor is a person or the first column, which names
 // the row, is empty.
-func foldRegisterEntered(f *fold, e procedure.Event, p procedure.Registered) error {
+func foldRegisterEntered(f *Fold, e procedure.Event, p procedure.Registered) error {
 	if len(e.Fields) == 0 || len(p.Columns) == 0 || !e.Actor.IsSystem() {
 		return nil
 	}
@@ -75,20 +75,20 @@ func foldRegisterEntered(f *fold, e procedure.Event, p procedure.Registered) err
 	if err != nil {
 		return err
 	}
-	if normalValue(values[p.Columns[0].Field]) == "" {
+	if NormalValue(values[p.Columns[0].Field]) == "" {
 		return nil
 	}
 
 	// Events of earlier releases do not say which columns a resident has filled in.
-	if p.Readers == "" && f.c.InitiatorRole == procedure.Resident && p.Register != procedure.ProjectList {
+	if p.Readers == "" && f.Doc.InitiatorRole == procedure.Resident && p.Register != procedure.ProjectList {
 		p.Readers = procedure.ReadersCase
 	}
 
-	row := registerEntryRow{
-		CaseNumber: f.number,
+	row := RegisterEntryRow{
+		CaseNumber: f.Number,
 		Seq:        e.Seq,
-		District:   f.c.District,
-		Unit:       f.c.Unit,
+		District:   f.Doc.District,
+		Unit:       f.Doc.Unit,
 		At:         db.Micros(e.At),
 	}
 
@@ -96,23 +96,23 @@ func foldRegisterEntered(f *fold, e procedure.Event, p procedure.Registered) err
 		row.Seq = p.Replaces
 		row.At = db.Micros(p.EnteredAt)
 		row.withdrawn = p.Withdrawn
-		f.entries = slices.DeleteFunc(f.entries, func(o registerEntryRow) bool { return o.Seq == row.Seq })
+		f.entries = slices.DeleteFunc(f.entries, func(o RegisterEntryRow) bool { return o.Seq == row.Seq })
 	}
-	err = row.fill(p.WithDefaults(), values)
+	err = row.Fill(p.WithDefaults(), values)
 	f.entries = append(f.entries, row)
 	return err
 }
 
-// fill sets the entry's register, name, keys, readers, cells and search text from values. The caller sets its
+// Fill sets the entry's register, name, keys, readers, cells and search text from values. The caller sets its
 // other fields first.
-func (e *registerEntryRow) fill(p procedure.Registered, values map[string]json.RawMessage) (err error) {
+func (e *RegisterEntryRow) Fill(p procedure.Registered, values map[string]json.RawMessage) (err error) {
 	source, label := e.CaseNumber, e.CaseNumber
 	if e.ImportedBy != "" {
 		source, label = fmt.Sprintf("%s/%d", e.CaseNumber, e.Seq), importedLabel
 	}
 
 	var heads []record.RegisterColumn
-	var cells []storedCell
+	var cells []StoredCell
 	var words []string
 	for _, c := range p.Columns {
 		head := record.RegisterColumn{
@@ -127,7 +127,7 @@ func (e *registerEntryRow) fill(p procedure.Registered, values map[string]json.R
 		heads = append(heads, head)
 		if c.Private {
 			if e.ImportedBy == "" { // an import has no case that keeps the value
-				cells = append(cells, storedCell{record.RegisterCell{RegisterColumn: head}, c.Field})
+				cells = append(cells, StoredCell{record.RegisterCell{RegisterColumn: head}, c.Field})
 			}
 			continue
 		}
@@ -136,22 +136,22 @@ func (e *registerEntryRow) fill(p procedure.Registered, values map[string]json.R
 		if !filled {
 			continue
 		}
-		cells = append(cells, storedCell{RegisterCell: record.RegisterCell{RegisterColumn: head, Value: value}})
+		cells = append(cells, StoredCell{RegisterCell: record.RegisterCell{RegisterColumn: head, Value: value}})
 
 		if c.Places > 0 || c.Type == procedure.FieldChoices || c.Type == procedure.FieldRows {
 			words = append(words, record.NormalizeName(strings.ReplaceAll(c.Text(value), "\x00", "")))
 		} else if !slices.Contains(unsearchableTypes, c.Type) {
-			words = append(words, normalValue(value))
+			words = append(words, NormalValue(value))
 		}
 	}
 
 	e.Register = p.Register
 	e.State = p.State
-	e.Name = normalValue(values[p.Columns[0].Field])
-	e.RowKey = rowKey(p, source, values)
+	e.Name = NormalValue(values[p.Columns[0].Field])
+	e.RowKey = RowKey(p, source, values)
 	e.Readers = readersColumn(p)
 	e.NameID = db.KeyOf(p.Register, e.Name)
-	e.RowID, e.Search = e.rowID(), strings.Join(append(words, record.NormalizeName(label)), "\n")
+	e.RowID, e.Search = e.ComputeRowID(), strings.Join(append(words, record.NormalizeName(label)), "\n")
 	if e.Heads, err = db.Encode(heads); err != nil {
 		return err
 	}
@@ -160,14 +160,14 @@ func (e *registerEntryRow) fill(p procedure.Registered, values map[string]json.R
 	return err
 }
 
-func (e registerEntryRow) rowID() string {
+func (e RegisterEntryRow) ComputeRowID() string {
 	return db.KeyOf(e.District, e.Register, e.Unit, cmp.Or(e.RowKey, e.Name))
 }
 
-// saveEntries upserts register entries, and deletes the withdrawn ones. It first moves them, in place, to their unit's
+// SaveEntries upserts register entries, and deletes the withdrawn ones. It first moves them, in place, to their unit's
 // present district and a merged unit's successor.
-func saveEntries(tx *gorm.DB, entries []registerEntryRow) error {
-	codes := db.Map(entries, func(e registerEntryRow) string { return e.Unit })
+func SaveEntries(tx *gorm.DB, entries []RegisterEntryRow) error {
+	codes := db.Map(entries, func(e RegisterEntryRow) string { return e.Unit })
 	units, err := UnitsByCode(tx, codes)
 	if err != nil {
 		return err
@@ -176,11 +176,11 @@ func saveEntries(tx *gorm.DB, entries []registerEntryRow) error {
 	for i := range entries {
 		if e, u := &entries[i], units[entries[i].Unit]; len(u.Former) > 0 {
 			e.District, e.Unit = u.District, cmp.Or(u.MergedInto, u.Code)
-			e.RowID = e.rowID()
+			e.RowID = e.ComputeRowID()
 		}
 	}
 
-	kept := slices.DeleteFunc(slices.Clone(entries), func(e registerEntryRow) bool { return e.withdrawn })
+	kept := slices.DeleteFunc(slices.Clone(entries), func(e RegisterEntryRow) bool { return e.withdrawn })
 	if err := db.Upsert(tx, kept, "case_number", "seq"); err != nil {
 		return err
 	}
@@ -189,7 +189,7 @@ func saveEntries(tx *gorm.DB, entries []registerEntryRow) error {
 		if !e.withdrawn {
 			continue
 		}
-		err := tx.Where("case_number = ? AND seq = ?", e.CaseNumber, e.Seq).Delete(&registerEntryRow{}).Error
+		err := tx.Where("case_number = ? AND seq = ?", e.CaseNumber, e.Seq).Delete(&RegisterEntryRow{}).Error
 		if err != nil {
 			return fmt.Errorf("withdraw entry %d of %s: %w", e.Seq, e.CaseNumber, err)
 		}
@@ -203,28 +203,28 @@ var unsearchableTypes = []procedure.FieldType{
 	procedure.FieldMoney, procedure.FieldYes, procedure.FieldUnit, procedure.FieldUnits,
 }
 
-// source returns the number of the case that wrote the entry, or importedLabel for an imported entry.
-func (e registerEntryRow) source() string {
+// Source returns the number of the case that wrote the entry, or importedLabel for an imported entry.
+func (e RegisterEntryRow) Source() string {
 	if e.ImportedBy != "" {
 		return importedLabel
 	}
 	return e.CaseNumber
 }
 
-// applyTo merges the entry into a row. Cells that the entry lacks stay as they were: not every procedure asks
+// ApplyTo merges the entry into a row. Cells that the entry lacks stay as they were: not every procedure asks
 // for every column.
-func (e registerEntryRow) applyTo(row *record.RegisterRow) error {
+func (e RegisterEntryRow) ApplyTo(row *record.RegisterRow) error {
 	row.ID = e.RowID
 	row.Unit = e.Unit
-	cells, err := DecodeOfCase[[]storedCell](e.CaseNumber, e.Body)
+	cells, err := DecodeOfCase[[]StoredCell](e.CaseNumber, e.Body)
 	if err != nil {
 		row.State = damage.Title
-		row.Entries = append(row.Entries, record.RegisterEntry{Case: e.source(), At: db.Moment(e.At), State: row.State})
+		row.Entries = append(row.Entries, record.RegisterEntry{Case: e.Source(), At: db.Moment(e.At), State: row.State})
 		return err
 	}
 
 	row.Name = cells[0].RegisterCell
-	entry := record.RegisterEntry{Case: e.source(), ImportedBy: e.ImportedBy, At: db.Moment(e.At), State: e.State}
+	entry := record.RegisterEntry{Case: e.Source(), ImportedBy: e.ImportedBy, At: db.Moment(e.At), State: e.State}
 	for _, stored := range cells[1:] {
 		cell := stored.RegisterCell
 		if cell.Private {
@@ -243,7 +243,7 @@ func (e registerEntryRow) applyTo(row *record.RegisterRow) error {
 			continue
 		}
 
-		if normalValue(row.Cells[i].Value) != normalValue(cell.Value) {
+		if NormalValue(row.Cells[i].Value) != NormalValue(cell.Value) {
 			entry.Replaced = append(entry.Replaced, [2]record.RegisterCell{row.Cells[i], cell})
 		}
 		row.Cells[i] = cell
@@ -270,17 +270,17 @@ func readersColumn(p procedure.Registered) string {
 	return b.String() + ","
 }
 
-// keyMember holds the digest of the key among the fields of an event. No field can have this name.
-const keyMember = "#key"
+// KeyMember holds the digest of the key among the fields of an event. No field can have this name.
+const KeyMember = "#key"
 
-// rowKey returns the key that groups entries into a register row: "" if the register groups by name, else the digest of
+// RowKey returns the key that groups entries into a register row: "" if the register groups by name, else the digest of
 // the key field or, without one, a key made from the case number, which gives the entry a row of its own.
-func rowKey(p procedure.Registered, number string, values map[string]json.RawMessage) string {
+func RowKey(p procedure.Registered, number string, values map[string]json.RawMessage) string {
 	switch {
 	case p.Key == procedure.KeyName:
 		return ""
-	case p.Key == procedure.KeyField && values[keyMember] != nil:
-		return "field " + normalValue(values[keyMember])
+	case p.Key == procedure.KeyField && values[KeyMember] != nil:
+		return "field " + NormalValue(values[KeyMember])
 	}
 	return strings.TrimSpace(strings.Join([]string{"case", number, p.Columns[0].Field, p.Set.Unit, p.Set.Period}, " "))
 }

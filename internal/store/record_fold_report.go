@@ -16,26 +16,29 @@ import (
 
 // foldCaseJoined records or undoes a joinder (并案): p.Case was joined to this case, or else this case was
 // joined to p.Into.
-func foldCaseJoined(f *fold, e procedure.Event, p procedure.Joined) error {
+func foldCaseJoined(f *Fold, e procedure.Event, p procedure.Joined) error {
 	switch {
 	case p.Case != "" && p.Undone:
-		f.c.Joined = slices.DeleteFunc(slices.Clone(f.c.Joined), func(number string) bool { return number == p.Case })
+		f.Doc.Joined = slices.DeleteFunc(
+			slices.Clone(f.Doc.Joined),
+			func(number string) bool { return number == p.Case },
+		)
 	case p.Case != "":
-		f.c.Joined = append(slices.Clip(f.c.Joined), p.Case)
+		f.Doc.Joined = append(slices.Clip(f.Doc.Joined), p.Case)
 	case p.Undone:
-		f.c.JoinedTo, f.c.JoinedAt = "", nil
+		f.Doc.JoinedTo, f.Doc.JoinedAt = "", nil
 	default:
-		f.c.JoinedTo, f.c.JoinedAt = p.Into, new(db.Clean(e.At))
+		f.Doc.JoinedTo, f.Doc.JoinedAt = p.Into, new(db.Clean(e.At))
 	}
 	return nil
 }
 
 // reroute applies a new form that shows the case to belong elsewhere. It does nothing for any other form.
-func (f *fold) reroute(a procedure.Amends) error {
+func (f *Fold) reroute(a procedure.Amends) error {
 	switch {
 	case a.KeptFrom != "": // it has become a complaint about that unit, and is the district's to handle
 		f.hideFromUnit(a.KeptFrom)
-		f.moveResidentsCase(f.c.District)
+		f.moveResidentsCase(f.Doc.District)
 	case a.Community != "": // it concerns another community, which now sees it
 		f.addHolder(procedure.Holder{Unit: a.Community, Role: procedure.Resident})
 		f.moveResidentsCase(a.Community)
@@ -47,17 +50,17 @@ func (f *fold) reroute(a procedure.Amends) error {
 }
 
 // moveResidentsCase files a resident's case under another unit. A clerk's case stays with the clerk's unit.
-func (f *fold) moveResidentsCase(unit string) {
-	if f.c.InitiatorRole == procedure.Resident {
-		f.c.Unit = unit
+func (f *Fold) moveResidentsCase(unit string) {
+	if f.Doc.InitiatorRole == procedure.Resident {
+		f.Doc.Unit = unit
 	}
 }
 
 // markTasksMisrouted marks all tasks so far, so that the case does not count as work of their units.
-func (f *fold) markTasksMisrouted() error {
-	tasks, err := f.tasks.allItems()
+func (f *Fold) markTasksMisrouted() error {
+	tasks, err := f.Tasks.AllItems()
 	for _, it := range tasks {
-		it.value.Misrouted = true
+		it.Value.Misrouted = true
 		it.dirty = true
 	}
 	return err
@@ -66,17 +69,17 @@ func (f *fold) markTasksMisrouted() error {
 // hideFromUnit hides a complaint case from unit, and removes all its holders but the user who filed it and that user's
 // role. A role of a street or community, a resident and the service role are moved to the district, so that the user's
 // own unit loses access.
-func (f *fold) hideFromUnit(unit string) {
+func (f *Fold) hideFromUnit(unit string) {
 	f.holders, f.holdersReset = nil, true
 	f.addHolder(procedure.Holder{Role: procedure.Role(visibility.HiddenFromRole(unit))})
-	filer := procedure.Holder{Unit: f.c.Unit, Role: f.c.InitiatorRole}
+	filer := procedure.Holder{Unit: f.Doc.Unit, Role: f.Doc.InitiatorRole}
 	level := filer.Role.Level()
 	if level == procedure.Community || level == procedure.Street || filer.Role == procedure.Resident ||
 		filer.Role == procedure.Service {
-		filer.Unit = f.c.District
+		filer.Unit = f.Doc.District
 	}
 	f.addHolder(filer)
-	filer.User = f.c.Initiator
+	filer.User = f.Doc.Initiator
 	f.addHolder(filer)
 }
 
@@ -85,7 +88,7 @@ func clearHolders(tx *gorm.DB, numbers []string) error {
 	if len(numbers) == 0 {
 		return nil
 	}
-	for _, row := range []any{&holderRow{}, &areaRow{}} {
+	for _, row := range []any{&HolderRow{}, &areaRow{}} {
 		if err := tx.Where("case_number IN ?", numbers).Delete(row).Error; err != nil {
 			return fmt.Errorf("clear the holders of cases: %w", err)
 		}

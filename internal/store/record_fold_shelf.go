@@ -26,8 +26,8 @@ type storedRow struct {
 	body string
 }
 
-// projections is what the folds of one transaction start from. The zero value has no rows.
-type projections struct {
+// Stored is what the folds of one transaction start from. The zero value has no rows.
+type Stored struct {
 	rows map[[2]string][]storedRow // by table and case
 	long []string                  // the cases of which only the current rows are there
 	tx   *gorm.DB
@@ -44,7 +44,7 @@ const (
 	// selectCurrentRows must select the same rows as the filter functions that newFold passes to newShelf.
 	selectCurrentRows = `SELECT 'cases', number, number, 1, body FROM cases WHERE number IN ?
 		UNION ALL SELECT 'tasks', case_number, id, opened_seq, body FROM tasks WHERE case_number IN ? AND superseded = FALSE
-		UNION ALL SELECT 'waits', case_number, id, seq, body FROM waits WHERE case_number IN ? AND ` + stillOpen + `
+		UNION ALL SELECT 'waits', case_number, id, seq, body FROM waits WHERE case_number IN ? AND ` + StillOpen + `
 		UNION ALL SELECT 'deadlines', case_number, id, seq, body FROM deadlines WHERE case_number IN ? AND paused`
 )
 
@@ -54,10 +54,10 @@ type Head struct {
 	Seq  int64
 }
 
-// readProjections reads the projections of some cases. Of a long case (longRecord) it reads only what
+// ReadStored reads the projections of some cases. Of a long case (longRecord) it reads only what
 // selectCurrentRows selects.
-func readProjections(tx *gorm.DB, heads []Head) (projections, error) {
-	from := projections{rows: map[[2]string][]storedRow{}, tx: tx}
+func ReadStored(tx *gorm.DB, heads []Head) (Stored, error) {
+	from := Stored{rows: map[[2]string][]storedRow{}, tx: tx}
 	var short []string
 	for _, head := range heads {
 		if head.Seq > longRecord {
@@ -73,7 +73,7 @@ func readProjections(tx *gorm.DB, heads []Head) (projections, error) {
 }
 
 // read runs query with numbers bound to each of its placeholders, and adds the resulting rows to p.
-func (p projections) read(query string, numbers []string) error {
+func (p Stored) read(query string, numbers []string) error {
 	if len(numbers) == 0 {
 		return nil
 	}
@@ -92,33 +92,33 @@ func (p projections) read(query string, numbers []string) error {
 // readRows reads a case's row with a key in a projection table, or all the case's rows there if the key is empty.
 func readRows(tx *gorm.DB, table, number, key string) ([]storedRow, error) {
 	columns := "id, seq, body"
-	if table == tasksTable {
+	if table == TasksTable {
 		columns = "id, opened_seq AS seq, body"
 	}
 	q := db.Fresh(tx).Table(table).Select(columns).Where("case_number = ?", number)
 	if key != "" {
 		q = q.Where("id = ?", key)
 	}
-	return db.List(q, table+" of "+number, func(row bodyRow) (storedRow, error) {
+	return db.List(q, table+" of "+number, func(row BodyRow) (storedRow, error) {
 		return storedRow{key: row.ID, seq: row.Seq, body: row.Body}, nil
 	})
 }
 
-// shelf caches one case's rows of one projection table during a fold, and tracks which have changed.
-type shelf[V any] struct {
+// Shelf caches one case's rows of one projection table during a fold, and tracks which have changed.
+type Shelf[V any] struct {
 	number    string // the number of the case
-	items     map[string]*item[V]
+	items     map[string]*Item[V]
 	undecoded []storedRow
 	// readMore reads one stored row, or all if the key is empty. It is nil once the shelf has all rows.
 	readMore func(key string) ([]storedRow, error)
 
 	isCurrent  func(V) bool
-	candidates map[string]*item[V] // the current items, and some that were
+	candidates map[string]*Item[V] // the current items, and some that were
 }
 
-type item[V any] struct {
-	seq   int64 // event that made it
-	value V
+type Item[V any] struct {
+	Seq   int64 // event that made it
+	Value V
 	dirty bool
 	// stored is a shallow copy of the value before its first put or change; the zero value if the row is new.
 	stored *V
@@ -126,13 +126,13 @@ type item[V any] struct {
 
 // newShelf returns the cache of one case's rows in a projection table. isCurrent selects what currentItems returns;
 // pass nil if unused.
-func newShelf[V any](from projections, table, number string, isCurrent func(V) bool) *shelf[V] {
-	s := &shelf[V]{
+func newShelf[V any](from Stored, table, number string, isCurrent func(V) bool) *Shelf[V] {
+	s := &Shelf[V]{
 		number:     number,
-		items:      map[string]*item[V]{},
+		items:      map[string]*Item[V]{},
 		undecoded:  from.rows[[2]string{table, number}],
 		isCurrent:  isCurrent,
-		candidates: map[string]*item[V]{},
+		candidates: map[string]*Item[V]{},
 	}
 	if slices.Contains(from.long, number) {
 		s.readMore = func(key string) ([]storedRow, error) { return readRows(from.tx, table, number, key) }
@@ -140,9 +140,9 @@ func newShelf[V any](from projections, table, number string, isCurrent func(V) b
 	return s
 }
 
-// loadedItems decodes the rows read so far, and returns them with the items that were put. It does not
+// LoadedItems decodes the rows read so far, and returns them with the items that were put. It does not
 // query the database.
-func (s *shelf[V]) loadedItems() (map[string]*item[V], error) {
+func (s *Shelf[V]) LoadedItems() (map[string]*Item[V], error) {
 	for _, row := range s.undecoded {
 		if s.items[row.key] != nil {
 			continue
@@ -151,7 +151,7 @@ func (s *shelf[V]) loadedItems() (map[string]*item[V], error) {
 		if err != nil {
 			return nil, err
 		}
-		it := &item[V]{seq: row.seq, value: value}
+		it := &Item[V]{Seq: row.seq, Value: value}
 		s.items[row.key] = it
 		s.candidates[row.key] = it
 	}
@@ -160,17 +160,17 @@ func (s *shelf[V]) loadedItems() (map[string]*item[V], error) {
 }
 
 // currentItems returns the items for which isCurrent holds.
-func (s *shelf[V]) currentItems() (map[string]*item[V], error) {
-	if _, err := s.loadedItems(); err != nil {
+func (s *Shelf[V]) currentItems() (map[string]*Item[V], error) {
+	if _, err := s.LoadedItems(); err != nil {
 		return nil, err
 	}
-	maps.DeleteFunc(s.candidates, func(_ string, it *item[V]) bool { return !s.isCurrent(it.value) })
+	maps.DeleteFunc(s.candidates, func(_ string, it *Item[V]) bool { return !s.isCurrent(it.Value) })
 	return s.candidates, nil
 }
 
-// allItems returns every item. For a long case (longRecord) the first call reads all its rows from the
+// AllItems returns every item. For a long case (longRecord) the first call reads all its rows from the
 // database, which is slow.
-func (s *shelf[V]) allItems() (map[string]*item[V], error) {
+func (s *Shelf[V]) AllItems() (map[string]*Item[V], error) {
 	if s.readMore != nil {
 		rows, err := s.readMore("")
 		if err != nil {
@@ -179,42 +179,42 @@ func (s *shelf[V]) allItems() (map[string]*item[V], error) {
 		s.undecoded = rows
 		s.readMore = nil
 	}
-	return s.loadedItems()
+	return s.LoadedItems()
 }
 
-// get returns the item of a key, or nil.
-func (s *shelf[V]) get(key string) (*item[V], error) {
-	items, err := s.loadedItems()
+// Get returns the item of a key, or nil.
+func (s *Shelf[V]) Get(key string) (*Item[V], error) {
+	items, err := s.LoadedItems()
 	if err != nil || items[key] != nil || s.readMore == nil || key == "" {
 		return items[key], err
 	}
 	if s.undecoded, err = s.readMore(key); err != nil {
 		return nil, err
 	}
-	items, err = s.loadedItems()
+	items, err = s.LoadedItems()
 	return items[key], err
 }
 
 // put adds or replaces the value of a key, and marks it as changed. seq is the sequence number of the event
 // that made the value.
-func (s *shelf[V]) put(key string, seq int64, value V) error {
-	items, err := s.loadedItems()
+func (s *Shelf[V]) put(key string, seq int64, value V) error {
+	items, err := s.LoadedItems()
 	if err != nil {
 		return err
 	}
 	if items[key] == nil {
-		items[key] = &item[V]{}
+		items[key] = &Item[V]{}
 	}
 	it := items[key]
 	*it.markDirty() = value
-	it.seq = seq
+	it.Seq = seq
 	s.candidates[key] = it
 	return nil
 }
 
 // edit marks the value of a key as changed and returns it, or nil if there is none.
-func (s *shelf[V]) edit(key string) (*V, error) {
-	it, err := s.get(key)
+func (s *Shelf[V]) edit(key string) (*V, error) {
+	it, err := s.Get(key)
 	if err != nil || it == nil {
 		return nil, err
 	}
@@ -223,24 +223,24 @@ func (s *shelf[V]) edit(key string) (*V, error) {
 }
 
 // markDirty marks the item as changed, remembers its stored value, and returns a pointer through which to change it.
-func (it *item[V]) markDirty() *V {
+func (it *Item[V]) markDirty() *V {
 	it.dirty = true
 	if it.stored == nil {
-		it.stored = new(it.value)
+		it.stored = new(it.Value)
 	}
-	return &it.value
+	return &it.Value
 }
 
 // changes yields each value that was put or changed, as it was stored and as it is now.
-func (s *shelf[V]) changes(yield func(before, after V) bool) {
+func (s *Shelf[V]) changes(yield func(before, after V) bool) {
 	for _, it := range s.items {
-		if it.stored != nil && !yield(*it.stored, it.value) {
+		if it.stored != nil && !yield(*it.stored, it.Value) {
 			return
 		}
 	}
 }
 
-func (s *shelf[V]) isDirty() bool {
+func (s *Shelf[V]) isDirty() bool {
 	for _, it := range s.items {
 		if it.dirty {
 			return true

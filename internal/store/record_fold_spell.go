@@ -37,8 +37,8 @@ type durationRow struct {
 	Stood        string // the pauses of the clock, as formatPauses writes them
 }
 
-// backfilledCard stands in a spell in place of the card of a task that is timely only by an earlier day (事后补录).
-const backfilledCard = "backfilled"
+// BackfilledCard stands in a spell in place of the card of a task that is timely only by an earlier day (事后补录).
+const BackfilledCard = "backfilled"
 
 const upsertSpells = `INSERT INTO spells (case_number, id, what, kind, stage, unit, court, opened, closed, dated, late, silent, returned,
 	card, stood) VALUES ?
@@ -52,13 +52,13 @@ func (r durationRow) values() []any {
 	}
 }
 
-// epoch is day 0 of spells.
-var epoch = calendar.Date{Year: 1970, Month: time.January, Day: 1}
+// Epoch is day 0 of spells.
+var Epoch = calendar.Date{Year: 1970, Month: time.January, Day: 1}
 
-// dayNumber returns the number of days from 1 January 1970 to a date.
-func dayNumber(d calendar.Date) int64 { return int64(epoch.DaysUntil(d)) }
+// DayNumber returns the number of days from 1 January 1970 to a date.
+func DayNumber(d calendar.Date) int64 { return int64(Epoch.DaysUntil(d)) }
 
-func dayNumberOf(t time.Time) int64 { return dayNumber(calendar.DateOf(t)) }
+func DayNumberOf(t time.Time) int64 { return DayNumber(calendar.DateOf(t)) }
 
 // pauseSpan is a period in which the clock of a task was paused.
 type pauseSpan struct {
@@ -68,7 +68,7 @@ type pauseSpan struct {
 
 // trackPause records that the task's clock is paused (stands is true) or running from at on. An unchanged
 // state adds nothing.
-func (t *taskDoc) trackPause(stands bool, at time.Time) {
+func (t *TaskDoc) trackPause(stands bool, at time.Time) {
 	n := len(t.Stood)
 	open := n > 0 && t.Stood[n-1].To == nil
 	switch {
@@ -87,25 +87,25 @@ func formatPauses(list []pauseSpan, end time.Time) string {
 		if s.To != nil {
 			to = *s.To
 		}
-		days = append(days, fmt.Sprintf("%d-%d", dayNumberOf(s.From), dayNumberOf(to)))
+		days = append(days, fmt.Sprintf("%d-%d", DayNumberOf(s.From), DayNumberOf(to)))
 	}
 	return strings.Join(days, " ")
 }
 
 // putSpell collects a spell for writing. It replaces one with the same id, because PostgreSQL can write a row only
 // once in a statement.
-func (f *fold) putSpell(row durationRow) {
+func (f *Fold) putSpell(row durationRow) {
 	if f.spells == nil {
 		f.spells = map[string]durationRow{}
 	}
-	row.CaseNumber, row.Kind = f.number, string(f.c.Kind)
+	row.CaseNumber, row.Kind = f.Number, string(f.Doc.Kind)
 	f.spells[row.ID] = row
 }
 
 // putTaskSpell collects the duration row of a task that has ended. A reopened task's row gets no end, so that reports
 // skip it. The confirmation of a correction gets no row: it is no step of the procedure, and must not change the
 // reports on a closed case.
-func (f *fold) putTaskSpell(t *taskDoc) {
+func (f *Fold) putTaskSpell(t *TaskDoc) {
 	if t.Stage == procedure.ConfirmationStage {
 		return
 	}
@@ -115,22 +115,22 @@ func (f *fold) putTaskSpell(t *taskDoc) {
 		What:   record.SpellTask,
 		Stage:  t.Stage,
 		Unit:   t.Holder.Unit,
-		Opened: dayNumberOf(*cmp.Or(t.Since, &t.OpenedAt)),
+		Opened: DayNumberOf(*cmp.Or(t.Since, &t.OpenedAt)),
 		Closed: db.Never,
 		Dated:  t.Clock != "" || t.Due != nil,
 		Card:   t.Worst,
 	}
 
 	if t.ClosedAt != nil {
-		row.Closed, row.Silent = dayNumberOf(*t.ClosedAt), t.State == record.TaskClosed
+		row.Closed, row.Silent = DayNumberOf(*t.ClosedAt), t.State == record.TaskClosed
 		row.Late, row.Returned = t.Late || row.Silent, t.countsAsReturn()
 		row.Stood = formatPauses(t.Stood, *t.ClosedAt)
 	}
 	if !t.HappenedOn.IsZero() {
-		row.Closed = max(row.Opened, dayNumber(t.HappenedOn))
+		row.Closed = max(row.Opened, DayNumber(t.HappenedOn))
 	}
 	if t.Backfilled && !row.Late {
-		row.Card = backfilledCard
+		row.Card = BackfilledCard
 	}
 
 	f.putSpell(row)
@@ -139,7 +139,7 @@ func (f *fold) putTaskSpell(t *taskDoc) {
 // countsAsReturn reports whether the task's answer asks for a correction (补正), or sends the case to an earlier stage.
 // A submission, as of a correction or a rectification, may lead to an earlier stage too, but is no return. Events do
 // not store Option.Returns, so the answer's code stands in for it, although a definition may use a code differently.
-func (t *taskDoc) countsAsReturn() bool {
+func (t *TaskDoc) countsAsReturn() bool {
 	switch t.Answer {
 	case procedure.Supplement, flow.AskSupplement:
 		return true
@@ -151,7 +151,7 @@ func (t *taskDoc) countsAsReturn() bool {
 
 // putLateHolderSpell stores a spell for a holder who was late when a task moved on, so that the delay stays with
 // that holder's unit.
-func (f *fold) putLateHolderSpell(t taskDoc, holder procedure.Holder, e procedure.Event) {
+func (f *Fold) putLateHolderSpell(t TaskDoc, holder procedure.Holder, e procedure.Event) {
 	t.ID += "/" + holder.Unit
 	t.Holder = holder
 	t.State = record.TaskDone
@@ -161,20 +161,20 @@ func (f *fold) putLateHolderSpell(t taskDoc, holder procedure.Holder, e procedur
 }
 
 // putWaitSpell stores the spell of a wait that has ended. party names the party that was waited for.
-func (f *fold) putWaitSpell(id, party string, from, to time.Time) {
+func (f *Fold) putWaitSpell(id, party string, from, to time.Time) {
 	f.putSpell(durationRow{
 		ID:           id,
 		What:         record.SpellWait,
-		Unit:         f.c.Unit,
+		Unit:         f.Doc.Unit,
 		AwaitedParty: cmp.Or(party, "外部单位"),
-		Opened:       dayNumberOf(from),
-		Closed:       dayNumberOf(to),
+		Opened:       DayNumberOf(from),
+		Closed:       DayNumberOf(to),
 	})
 }
 
 // putPauseSpell collects a wait spell for the open pause of clock d, if it has one. e resumes or stops the clock, and
 // so ends the spell.
-func (f *fold) putPauseSpell(e procedure.Event, d record.Deadline) {
+func (f *Fold) putPauseSpell(e procedure.Event, d record.Deadline) {
 	for _, p := range d.Deadline.Pauses {
 		if p.To != nil {
 			continue

@@ -14,9 +14,9 @@ import (
 // This file applies ("folds") the events of a task (待办) to the tables that pages read. A task is what one post or
 // person must do in a stage of a case. Each entry into a stage is a new "round" with new tasks.
 
-func foldTaskOpened(f *fold, e procedure.Event, p procedure.Opened) error {
+func foldTaskOpened(f *Fold, e procedure.Event, p procedure.Opened) error {
 	f.addHolder(p.Holder)
-	version := f.c.Version
+	version := f.Doc.Version
 	if version == 1 { // omitted, as in the tasks that were stored before definitions had versions
 		version = 0
 	}
@@ -26,12 +26,12 @@ func foldTaskOpened(f *fold, e procedure.Event, p procedure.Opened) error {
 		return err
 	}
 
-	return f.tasks.put(p.Task, e.Seq, taskDoc{
+	return f.Tasks.put(p.Task, e.Seq, TaskDoc{
 		Task: record.Task{
 			ID:          p.Task,
-			Case:        f.number,
-			CaseTitle:   f.c.Title,
-			Kind:        f.c.Kind,
+			Case:        f.Number,
+			CaseTitle:   f.Doc.Title,
+			Kind:        f.Doc.Kind,
 			Version:     version,
 			Stage:       p.Stage,
 			Title:       p.Title,
@@ -51,7 +51,7 @@ func foldTaskOpened(f *fold, e procedure.Event, p procedure.Opened) error {
 			Provisional: p.Provisional,
 			Lane:        p.Lane,
 			Returns:     p.Returns,
-			Suspended:   f.c.Suspended,
+			Suspended:   f.Doc.Suspended,
 			OpenedAt:    db.Clean(e.At),
 			Seq:         e.Seq,
 			Handed:      handoverNote(e, procedure.Action("add_"+p.Added)),
@@ -67,15 +67,15 @@ func foldTaskOpened(f *fold, e procedure.Event, p procedure.Opened) error {
 
 // countLapses returns how many consecutive rounds of the stage, just before the new task p, ended without an
 // answer from its post, although somebody held it.
-func (f *fold) countLapses(p procedure.Opened) (int, error) {
+func (f *Fold) countLapses(p procedure.Opened) (int, error) {
 	if p.Round < 2 || p.Added != "" {
 		return 0, nil
 	}
-	tasks, err := f.tasks.currentItems()
+	tasks, err := f.Tasks.currentItems()
 	post := *cmp.Or(p.Seat, &p.Holder)
 	lapsed := 0
 	for _, it := range tasks {
-		t := &it.value
+		t := &it.Value
 		wasSilent := t.ClosedFor() == procedure.DropSilent && !t.Unmanned
 		if wasSilent && t.Stage == p.Stage && t.Round == p.Round-1 && t.Post().IsSame(post) {
 			lapsed = max(lapsed, t.Lapsed+1)
@@ -95,20 +95,20 @@ func handoverNote(e procedure.Event, how procedure.Action) *record.Handed {
 
 // editTask returns the task id for e to change, marks it as changed and sets its Seq to e's. It refuses if the case
 // has no such task.
-func (f *fold) editTask(e procedure.Event, id string) (*taskDoc, error) {
-	t, err := f.tasks.edit(id)
+func (f *Fold) editTask(e procedure.Event, id string) (*TaskDoc, error) {
+	t, err := f.Tasks.edit(id)
 	if err != nil {
 		return nil, err
 	}
 	if t == nil {
-		return nil, errUnknownReference(e, "待办", id)
+		return nil, UnknownReference(e, "待办", id)
 	}
 	t.Seq = e.Seq
 	return t, nil
 }
 
 // foldTaskUnmanned marks a task that nobody can answer, because its post is vacant or all who hold it are recused.
-func foldTaskUnmanned(f *fold, e procedure.Event, p procedure.Tasked) error {
+func foldTaskUnmanned(f *Fold, e procedure.Event, p procedure.Tasked) error {
 	t, err := f.editTask(e, p.Task)
 	if err != nil {
 		return err
@@ -122,7 +122,7 @@ func foldTaskUnmanned(f *fold, e procedure.Event, p procedure.Tasked) error {
 
 // foldTaskRead records when and by whom a task or a copy was first opened (已阅). A user who opens a task can act on
 // it, so its post is no longer vacant.
-func foldTaskRead(f *fold, e procedure.Event, p procedure.Tasked) error {
+func foldTaskRead(f *Fold, e procedure.Event, p procedure.Tasked) error {
 	c, err := f.copies.edit(p.Task)
 	if err != nil {
 		return err
@@ -147,7 +147,7 @@ func foldTaskRead(f *fold, e procedure.Event, p procedure.Tasked) error {
 	return nil
 }
 
-func foldTaskReminded(f *fold, e procedure.Event, p procedure.Reminded) error {
+func foldTaskReminded(f *Fold, e procedure.Event, p procedure.Reminded) error {
 	t, err := f.editTask(e, p.Task)
 	if err != nil {
 		return err
@@ -156,16 +156,16 @@ func foldTaskReminded(f *fold, e procedure.Event, p procedure.Reminded) error {
 	t.Reminded++
 	switch p.Rung {
 	case procedure.RungYellow, procedure.RungDue:
-		t.Card = worseCard(t.Card, yellow)
+		t.Card = worseCard(t.Card, Yellow)
 	case procedure.RungRed, procedure.RungEscalate:
 		if p.Late == nil {
-			t.Card = red
+			t.Card = Red
 		}
 	}
 
 	t.Worst = worseCard(t.Worst, t.Card)
 	told := p.Told(e)
-	if len(told) == 0 || isReportToSelf(e, t.Holder) {
+	if len(told) == 0 || IsReportToSelf(e, t.Holder) {
 		return nil
 	}
 
@@ -180,17 +180,17 @@ func foldTaskReminded(f *fold, e procedure.Event, p procedure.Reminded) error {
 	return nil
 }
 
-// isReportToSelf reports whether e is the clock's report of a holder's delay to that same holder. That happens when the
+// IsReportToSelf reports whether e is the clock's report of a holder's delay to that same holder. That happens when the
 // superior of a stage has taken its task over. The digests report the delay to the next post above.
-func isReportToSelf(e procedure.Event, holder procedure.Holder) bool {
+func IsReportToSelf(e procedure.Event, holder procedure.Holder) bool {
 	if e.Type != procedure.TaskReminded || !e.Actor.IsSystem() {
 		return false
 	}
-	p := payloadOf[procedure.Reminded](e)
+	p := PayloadOf[procedure.Reminded](e)
 	return p.Late == nil && slices.ContainsFunc(p.Told(e), holder.IsSame)
 }
 
-func foldTaskUrged(f *fold, e procedure.Event, p procedure.Urged) error {
+func foldTaskUrged(f *Fold, e procedure.Event, p procedure.Urged) error {
 	t, err := f.editTask(e, p.Task)
 	if err != nil {
 		return err
@@ -202,7 +202,7 @@ func foldTaskUrged(f *fold, e procedure.Event, p procedure.Urged) error {
 
 // foldTaskMoved changes a task's holder and, if p has one, its deadline, and marks the task as unread. A delegation
 // (委派) remembers the owner. A reseat to the same post clears Unmanned and keeps the holder.
-func foldTaskMoved(f *fold, e procedure.Event, p procedure.Moved) error {
+func foldTaskMoved(f *Fold, e procedure.Event, p procedure.Moved) error {
 	t, err := f.editTask(e, p.Task)
 	if err != nil {
 		return err
@@ -242,8 +242,8 @@ func foldTaskMoved(f *fold, e procedure.Event, p procedure.Moved) error {
 }
 
 // foldTaskState returns the handler that blocks a task, or opens it again.
-func foldTaskState(state record.TaskState) func(f *fold, e procedure.Event, p procedure.Tasked) error {
-	return func(f *fold, e procedure.Event, p procedure.Tasked) error {
+func foldTaskState(state record.TaskState) func(f *Fold, e procedure.Event, p procedure.Tasked) error {
+	return func(f *Fold, e procedure.Event, p procedure.Tasked) error {
 		t, err := f.editTask(e, p.Task)
 		if err != nil {
 			return err
@@ -253,7 +253,7 @@ func foldTaskState(state record.TaskState) func(f *fold, e procedure.Event, p pr
 	}
 }
 
-func foldTaskRedated(f *fold, e procedure.Event, p procedure.Redated) error {
+func foldTaskRedated(f *Fold, e procedure.Event, p procedure.Redated) error {
 	t, err := f.editTask(e, p.Task)
 	if err != nil {
 		return err
@@ -265,7 +265,7 @@ func foldTaskRedated(f *fold, e procedure.Event, p procedure.Redated) error {
 // redate sets a task's deadline, or pauses the task if p has none. It clears card and escalation unless the
 // deadline has passed. With p.Overdue it restarts the task's measured duration or, if the deadline has passed,
 // sets the red card.
-func (t *taskDoc) redate(e procedure.Event, p procedure.Redated) {
+func (t *TaskDoc) redate(e procedure.Event, p procedure.Redated) {
 	t.Due = db.CleanPtr(p.Due)
 	t.Day = p.Day
 	t.Paused = p.Due == nil
@@ -283,13 +283,13 @@ func (t *taskDoc) redate(e procedure.Event, p procedure.Redated) {
 		t.Since = new(db.Clean(e.At))
 		t.Stood = nil
 	default: // it is back with one who was late
-		t.Card = red
-		t.Worst = red
+		t.Card = Red
+		t.Worst = Red
 		t.Since = nil
 	}
 }
 
-func foldTaskAnswered(f *fold, e procedure.Event, p procedure.Answered) error {
+func foldTaskAnswered(f *Fold, e procedure.Event, p procedure.Answered) error {
 	t, err := f.editTask(e, p.Task)
 	if err != nil {
 		return err
@@ -311,12 +311,12 @@ func foldTaskAnswered(f *fold, e procedure.Event, p procedure.Answered) error {
 		t.HappenedOn = p.Happened.Day
 	}
 
-	if p.Happened != nil && !p.Late && t.Worst == red { // only the typing was late
+	if p.Happened != nil && !p.Late && t.Worst == Red { // only the typing was late
 		t.Worst = ""
 	}
-	t.WasHeldBack = f.c.Correction.HasAnswerTo(t.ID)
+	t.WasHeldBack = f.Doc.Correction.HasAnswerTo(t.ID)
 	if t.WasHeldBack {
-		f.c.Correction = nil
+		f.Doc.Correction = nil
 	}
 
 	t.ActorName = e.Actor.Title()
@@ -327,14 +327,14 @@ func foldTaskAnswered(f *fold, e procedure.Event, p procedure.Answered) error {
 	}
 
 	if t.Back != "" {
-		f.c.countReturn(p.Stage, t.Back, p.Round, db.Clean(e.At))
+		f.Doc.countReturn(p.Stage, t.Back, p.Round, db.Clean(e.At))
 	}
 	t.Disputed = disputedFields(e.Fields)
 
-	pending := f.c.Correction
+	pending := f.Doc.Correction
 	if pending != nil && p.Stage == procedure.ConfirmationStage && p.Answer == procedure.Reconsider {
 		if !pending.Holds {
-			f.c.Reconsidered = pending.Seq
+			f.Doc.Reconsidered = pending.Seq
 		}
 		pending.Holds = true
 	}
@@ -350,8 +350,8 @@ func foldTaskAnswered(f *fold, e procedure.Event, p procedure.Answered) error {
 }
 
 // applyNewForm updates the case for the event e, which carries a new version of its form.
-func (f *fold) applyNewForm(e procedure.Event, a procedure.Amends) error {
-	f.c.Urgency = a.Urgency
+func (f *Fold) applyNewForm(e procedure.Event, a procedure.Amends) error {
+	f.Doc.Urgency = a.Urgency
 	if err := f.noteCorrection(e.Seq, a.Title); err != nil {
 		return err
 	}
@@ -361,21 +361,21 @@ func (f *fold) applyNewForm(e procedure.Event, a procedure.Amends) error {
 // supersede marks as superseded the earlier tasks that latest repeats (isRepeatOf), if the case is long (longRecord),
 // so that appends need not read them. Permissions, recusals and messages only ask who has held or answered a stage,
 // which latest tells as well.
-func (f *fold) supersede(e procedure.Event, latest *taskDoc) error {
+func (f *Fold) supersede(e procedure.Event, latest *TaskDoc) error {
 	if e.Seq <= longRecord {
 		return nil
 	}
 
-	tasks, err := f.tasks.currentItems()
+	tasks, err := f.Tasks.currentItems()
 	busy := map[string]bool{} // lanes
 	for _, it := range tasks {
-		if it.value.Unfinished() {
-			busy[it.value.Lane] = true
+		if it.Value.Unfinished() {
+			busy[it.Value.Lane] = true
 		}
 	}
 
 	for _, it := range tasks {
-		t := &it.value.Task
+		t := &it.Value.Task
 		// Some procedures open new lanes in each period. A lane that is only slow has an open task, and its answers may
 		// still be taken back.
 		laneEnded := t.Round+1 < latest.Round && !busy[t.Lane]
@@ -413,31 +413,31 @@ func disputedFields(fields json.RawMessage) []string {
 
 // noteCorrection adds the event number seq to the case's corrections, and sets title on the case, its
 // tasks and its copies.
-func (f *fold) noteCorrection(seq int64, title string) error {
-	f.c.Amended = append(f.c.Amended, seq)
-	if title == f.c.Title {
+func (f *Fold) noteCorrection(seq int64, title string) error {
+	f.Doc.Amended = append(f.Doc.Amended, seq)
+	if title == f.Doc.Title {
 		return nil
 	}
 
-	f.c.Title = title
-	tasks, err := f.tasks.allItems()
+	f.Doc.Title = title
+	tasks, err := f.Tasks.AllItems()
 	if err != nil {
 		return err
 	}
 
 	for _, it := range tasks {
-		it.value.CaseTitle, it.dirty = title, true
+		it.Value.CaseTitle, it.dirty = title, true
 	}
-	copies, err := f.copies.allItems()
+	copies, err := f.copies.AllItems()
 	for _, it := range copies {
-		it.value.CaseTitle, it.dirty = title, true
+		it.Value.CaseTitle, it.dirty = title, true
 	}
 
 	return err
 }
 
 // foldTaskReopened clears an answer that was taken back (撤回) before the next person acted.
-func foldTaskReopened(f *fold, e procedure.Event, p procedure.Tasked) error {
+func foldTaskReopened(f *Fold, e procedure.Event, p procedure.Tasked) error {
 	t, err := f.editTask(e, p.Task)
 	if err != nil {
 		return err
@@ -457,7 +457,7 @@ func foldTaskReopened(f *fold, e procedure.Event, p procedure.Tasked) error {
 
 	t.Disputed = nil
 	if t.Back != "" {
-		f.c.uncountReturn(t.Stage, t.Back, t.Round)
+		f.Doc.uncountReturn(t.Stage, t.Back, t.Round)
 		t.Back = ""
 	}
 
@@ -465,7 +465,7 @@ func foldTaskReopened(f *fold, e procedure.Event, p procedure.Tasked) error {
 	return nil
 }
 
-func foldTaskClosed(f *fold, e procedure.Event, p procedure.Dropped) error {
+func foldTaskClosed(f *Fold, e procedure.Event, p procedure.Dropped) error {
 	t, err := f.editTask(e, p.Task)
 	if err != nil {
 		return err

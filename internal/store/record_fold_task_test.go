@@ -13,9 +13,9 @@ func TestATaskThatNobodyCouldAnswerIsNoLapse(t *testing.T) {
 	t.Parallel()
 	for isUnmanned, want := range map[bool]int{false: 1, true: 0} {
 		closed := record.Task{Stage: "report", Round: 1, DropCause: procedure.DropSilent, Unmanned: isUnmanned}
-		f := fold{tasks: &shelf[taskDoc]{
-			candidates: map[string]*item[taskDoc]{"closed": {value: taskDoc{Task: closed}}},
-			isCurrent:  func(taskDoc) bool { return true },
+		f := Fold{Tasks: &Shelf[TaskDoc]{
+			candidates: map[string]*Item[TaskDoc]{"closed": {Value: TaskDoc{Task: closed}}},
+			isCurrent:  func(TaskDoc) bool { return true },
 		}}
 
 		lapsed, err := f.countLapses(procedure.Opened{Stage: "report", Round: 2})

@@ -42,10 +42,10 @@ func (effect *commandEffect) noteIfIrregular(sent record.Command) {
 }
 
 // reportIrregular lists the case that f has just folded, and collects the messages about the entries.
-func (o *outbox) reportIrregular(f *fold, entries []irregularEntry) error {
+func (o *outbox) reportIrregular(f *Fold, entries []irregularEntry) error {
 	for _, entry := range entries {
 		for _, how := range entry.alterations {
-			f.noteAlteration(*entry.event, how)
+			f.NoteAlteration(*entry.event, how)
 		}
 		if entry.told == nil {
 			continue
@@ -61,11 +61,11 @@ func (o *outbox) reportIrregular(f *fold, entries []irregularEntry) error {
 }
 
 // noteStoredIrregular lists a case that is folded from scratch as reportIrregular has listed it.
-func noteStoredIrregular(tx *gorm.DB, f *fold) error {
-	answers, err := readDoubtedAnswers(tx, f.number)
+func noteStoredIrregular(tx *gorm.DB, f *Fold) error {
+	answers, err := readDoubtedAnswers(tx, f.Number)
 	for _, answer := range answers {
 		for _, how := range alterationsOf(answer.Warnings) {
-			f.noteAlteration(procedure.Event{Seq: answer.Seq, At: answer.At}, how)
+			f.NoteAlteration(procedure.Event{Seq: answer.Seq, At: answer.At}, how)
 		}
 	}
 	return err

@@ -20,7 +20,7 @@ import (
 // about them. A rebuild of the read tables leaves them unchanged.
 
 // noteWarnedPayments examines the events that f has just folded.
-func (o *outbox) noteWarnedPayments(f *fold, events []procedure.Event) (err error) {
+func (o *outbox) noteWarnedPayments(f *Fold, events []procedure.Event) (err error) {
 	for _, e := range events {
 		switch {
 		case e.Type == procedure.TaskAnswered && !e.Actor.IsSystem():
@@ -38,22 +38,22 @@ func (o *outbox) noteWarnedPayments(f *fold, events []procedure.Event) (err erro
 }
 
 // noteWarnedAnswer notes an answer that records a payment, if its command has doubts.
-func (o *outbox) noteWarnedAnswer(f *fold, e procedure.Event) error {
+func (o *outbox) noteWarnedAnswer(f *Fold, e procedure.Event) error {
 	var answered struct{ Task string }
 	if err := json.Unmarshal(e.Data, &answered); err != nil {
 		return err
 	}
 
-	task, err := f.tasks.get(answered.Task)
-	if task == nil || !task.value.RecordsPayment() {
+	task, err := f.Tasks.Get(answered.Task)
+	if task == nil || !task.Value.RecordsPayment() {
 		return err
 	}
-	return o.noteDoubtsOfCommand(f, e, task.value.Task)
+	return o.noteDoubtsOfCommand(f, e, task.Value.Task)
 }
 
 // noteWarnedCorrection notes the second transfer of a returned payment, or the new day of a first one, if its command
 // has doubts.
-func (o *outbox) noteWarnedCorrection(f *fold, e procedure.Event) error {
+func (o *outbox) noteWarnedCorrection(f *Fold, e procedure.Event) error {
 	made, _ := e.AsCorrected()
 	ids := slicex.FilterMap(made.Opinions, func(o procedure.CorrectedOpinion) (string, bool) {
 		return o.Task, o.Day != nil
@@ -63,12 +63,12 @@ func (o *outbox) noteWarnedCorrection(f *fold, e procedure.Event) error {
 	}
 
 	for _, id := range ids {
-		task, err := f.tasks.get(id)
+		task, err := f.Tasks.Get(id)
 		if task == nil {
 			return err
 		}
 
-		paid := task.value.Task
+		paid := task.Value.Task
 		if made.Transfer != nil {
 			paid.ActorName = e.Actor.Title()
 		}
@@ -79,7 +79,7 @@ func (o *outbox) noteWarnedCorrection(f *fold, e procedure.Event) error {
 	return nil
 }
 
-func (o *outbox) noteDoubtsOfCommand(f *fold, e procedure.Event, paid record.Task) error {
+func (o *outbox) noteDoubtsOfCommand(f *Fold, e procedure.Event, paid record.Task) error {
 	command, err := commandOf(o.tx, e)
 	if err != nil && !errors.Is(err, sql.ErrNoRows) { // a restored database may lack the command
 		return err
@@ -95,19 +95,19 @@ func (o *outbox) noteDoubtsOfCommand(f *fold, e procedure.Event, paid record.Tas
 
 // noteUnapprovedAdvance notes a case that has paid before its approval, and ends without it. The head of the
 // paying unit is told.
-func (o *outbox) noteUnapprovedAdvance(f *fold, e procedure.Event, appended []procedure.Event) error {
-	p, err := o.reader.procedureOf(o.tx, f.c)
-	if p == nil || p.Definition == "" || f.c.State == procedure.Completed { // only a definition can pay first
+func (o *outbox) noteUnapprovedAdvance(f *Fold, e procedure.Event, appended []procedure.Event) error {
+	p, err := o.reader.procedureOf(o.tx, f.Doc)
+	if p == nil || p.Definition == "" || f.Doc.State == procedure.Completed { // only a definition can pay first
 		return err
 	}
 
-	items, err := f.tasks.allItems()
+	items, err := f.Tasks.AllItems()
 	if err != nil {
 		return err
 	}
 	var tasks []record.Task
 	for _, it := range items {
-		tasks = append(tasks, it.value.Task)
+		tasks = append(tasks, it.Value.Task)
 	}
 
 	if !slices.ContainsFunc(tasks, record.Task.RecordsPayment) {
@@ -118,7 +118,7 @@ func (o *outbox) noteUnapprovedAdvance(f *fold, e procedure.Event, appended []pr
 		return err
 	}
 
-	advance := findUnapprovedAdvance(*p, f.c.State, tasks, money.Read(*p, events))
+	advance := findUnapprovedAdvance(*p, f.Doc.State, tasks, money.Read(*p, events))
 	if advance == nil {
 		return nil
 	}
@@ -133,16 +133,16 @@ func headOfPayer(paid record.Task) []procedure.Holder {
 
 // notePaidAfterEnd notes each payment that is later than the day on which its benefit has ended, when the case is
 // completed and whenever it is corrected afterwards. The head of the paying unit is told.
-func (o *outbox) notePaidAfterEnd(f *fold, appended []procedure.Event) error {
+func (o *outbox) notePaidAfterEnd(f *Fold, appended []procedure.Event) error {
 	e, isDue := slicex.Find(appended, func(e procedure.Event) bool {
 		isCorrection := e.Type == procedure.CaseCorrected || e.Type == procedure.OpinionCorrected
 		return e.Type == procedure.CaseClosed || isCorrection
 	})
-	if !isDue || f.c.State != procedure.Completed {
+	if !isDue || f.Doc.State != procedure.Completed {
 		return nil
 	}
 
-	p, err := o.reader.procedureOf(o.tx, f.c)
+	p, err := o.reader.procedureOf(o.tx, f.Doc)
 	hasEnd := func(s procedure.Stage) bool { return s.Pays != nil && len(s.Pays.Until) > 0 }
 	if p == nil || !slices.ContainsFunc(p.Stages, hasEnd) {
 		return err
@@ -159,12 +159,12 @@ func (o *outbox) notePaidAfterEnd(f *fold, appended []procedure.Event) error {
 	}
 
 	for _, id := range end.PaidAfter {
-		task, err := f.tasks.get(id)
+		task, err := f.Tasks.Get(id)
 		if task == nil {
 			return err
 		}
 
-		paid := task.value.Task
+		paid := task.Value.Task
 		reason := "「" + paid.Title + "」" + paid.Subject + "的付款日期晚于「" + money.TitleOf(*p, end.Field) + "」"
 		warned := record.WarnedPayment{Source: id, Reason: reason} // the task's id lists it only once
 		if err := o.addWarnedPayment(f, e, paid, warned, reason, headOfPayer(paid)); err != nil {
@@ -225,7 +225,7 @@ func findUnapprovedAdvance(
 
 // addWarnedPayment stores the payment of a task with the reason of warned. Its source is e, unless warned has one.
 func (o *outbox) addWarnedPayment(
-	f *fold, e procedure.Event, paid record.Task, warned record.WarnedPayment, remark string, told []procedure.Holder,
+	f *Fold, e procedure.Event, paid record.Task, warned record.WarnedPayment, remark string, told []procedure.Holder,
 ) error {
 	state, err := o.reader.caseState(o.tx, f, e)
 	if err != nil {
@@ -242,6 +242,6 @@ func (o *outbox) addWarnedPayment(
 		Reason: warned.Reason,
 	}
 
-	o.messages = append(o.messages, notify.ReportPayment(payment, f.c.Kind, remark, told)...)
+	o.messages = append(o.messages, notify.ReportPayment(payment, f.Doc.Kind, remark, told)...)
 	return SaveWarnedPayment(o.tx, payment)
 }

@@ -13,7 +13,7 @@ import (
 // This file has the row types of the read tables (projections), which are computed from the events of cases. Body is
 // the JSON that a reader gets. The other columns exist so that lists can filter and sort.
 
-type caseRow struct {
+type CaseRow struct {
 	Number        string `gorm:"primaryKey"`
 	Kind          string
 	State         string
@@ -31,7 +31,7 @@ type caseRow struct {
 	Body          string
 }
 
-func (caseRow) TableName() string { return "cases" }
+func (CaseRow) TableName() string { return "cases" }
 
 const upsertCases = `INSERT INTO cases (number, kind, state, open, district, unit, initiator, initiator_role, card, started_at,
 	changed_at, next_due, returned, search, body) VALUES ?
@@ -40,28 +40,28 @@ const upsertCases = `INSERT INTO cases (number, kind, state, open, district, uni
 		card = excluded.card, started_at = excluded.started_at, changed_at = excluded.changed_at, next_due = excluded.next_due,
 		returned = excluded.returned, search = excluded.search, body = excluded.body`
 
-func (r caseRow) values() []any {
+func (r CaseRow) values() []any {
 	return []any{
 		r.Number, r.Kind, r.State, r.Open, r.District, r.Unit, r.Initiator, r.InitiatorRole, r.Card, r.StartedAt,
 		r.ChangedAt, r.NextDue, r.Returned, r.Search, r.Body,
 	}
 }
 
-type holderRow struct {
+type HolderRow struct {
 	CaseNumber string `gorm:"primaryKey"`
 	Unit       string `gorm:"primaryKey"`
 	Role       string `gorm:"primaryKey"`
 	UserID     string `gorm:"primaryKey"`
 }
 
-func (holderRow) TableName() string { return "case_holders" }
+func (HolderRow) TableName() string { return "case_holders" }
 
 const insertHolders = `INSERT INTO case_holders (case_number, unit, role, user_id) VALUES ?
 	ON CONFLICT (case_number, unit, role, user_id) DO NOTHING`
 
-func (r holderRow) values() []any { return []any{r.CaseNumber, r.Unit, r.Role, r.UserID} }
+func (r HolderRow) values() []any { return []any{r.CaseNumber, r.Unit, r.Role, r.UserID} }
 
-type taskRow struct {
+type TaskRow struct {
 	ID         string `gorm:"primaryKey"`
 	CaseNumber string
 	OpenedSeq  int64
@@ -83,7 +83,7 @@ type taskRow struct {
 	Superseded bool
 }
 
-func (taskRow) TableName() string { return "tasks" }
+func (TaskRow) TableName() string { return "tasks" }
 
 const upsertTasks = `INSERT INTO tasks (id, case_number, opened_seq, state, open, holder_unit, holder_role,
 	holder_user, due, day, card, paused, closed_at, actor_user, actor_for, search, body, opened_at, superseded) VALUES ?
@@ -94,14 +94,14 @@ const upsertTasks = `INSERT INTO tasks (id, case_number, opened_seq, state, open
 		actor_for = excluded.actor_for, search = excluded.search, body = excluded.body, opened_at = excluded.opened_at,
 		superseded = excluded.superseded`
 
-func (r taskRow) values() []any {
+func (r TaskRow) values() []any {
 	return []any{
 		r.ID, r.CaseNumber, r.OpenedSeq, r.State, r.Open, r.HolderUnit, r.HolderRole, r.HolderUser, r.Due, r.Day,
 		r.Card, r.Paused, r.ClosedAt, r.ActorUser, r.ActorFor, r.Search, r.Body, r.OpenedAt, r.Superseded,
 	}
 }
 
-type copyRow struct {
+type CopyRow struct {
 	CaseNumber string `gorm:"primaryKey"`
 	ID         string `gorm:"primaryKey"`
 	Seq        int64
@@ -113,10 +113,10 @@ type copyRow struct {
 	Body       string
 }
 
-func (copyRow) TableName() string { return "copies" }
+func (CopyRow) TableName() string { return "copies" }
 
-// bodyRow is a row that is only read by case, in the order of the events that made it: a stage.
-type bodyRow struct {
+// BodyRow is a row that is only read by case, in the order of the events that made it: a stage.
+type BodyRow struct {
 	CaseNumber string `gorm:"primaryKey"`
 	ID         string `gorm:"primaryKey"`
 	Seq        int64
@@ -126,19 +126,19 @@ type bodyRow struct {
 const upsertStages = `INSERT INTO stages (case_number, id, seq, body) VALUES ?
 	ON CONFLICT (case_number, id) DO UPDATE SET seq = excluded.seq, body = excluded.body`
 
-func (r bodyRow) values() []any { return []any{r.CaseNumber, r.ID, r.Seq, r.Body} }
+func (r BodyRow) values() []any { return []any{r.CaseNumber, r.ID, r.Seq, r.Body} }
 
 type deadlineRow struct {
-	bodyRow
+	BodyRow
 	Paused bool
 }
 
 const upsertDeadlines = `INSERT INTO deadlines (case_number, id, seq, body, paused) VALUES ?
 	ON CONFLICT (case_number, id) DO UPDATE SET seq = excluded.seq, body = excluded.body, paused = excluded.paused`
 
-func (r deadlineRow) values() []any { return append(r.bodyRow.values(), r.Paused) }
+func (r deadlineRow) values() []any { return append(r.BodyRow.values(), r.Paused) }
 
-type waitRow struct {
+type WaitRow struct {
 	CaseNumber string `gorm:"primaryKey"`
 	ID         string `gorm:"primaryKey"`
 	Seq        int64
@@ -147,39 +147,39 @@ type waitRow struct {
 	Body       string
 }
 
-func (waitRow) TableName() string { return "waits" }
+func (WaitRow) TableName() string { return "waits" }
 
 // The tables of projections.
 const (
-	casesTable     = visibility.CasesTable
-	holdersTable   = visibility.HoldersTable
-	areasTable     = visibility.AreasTable
-	tasksTable     = "tasks"
-	copiesTable    = "copies"
-	stagesTable    = "stages"
-	deadlinesTable = "deadlines"
-	waitsTable     = "waits"
-	spellsTable    = "spells"
-	noticesTable   = "notices"
-	listsTable     = "list_versions"
-	entriesTable   = "register_entries"
-	countsTable    = visibility.CountsTable
-	wordsTable     = "case_words"
-	formUnitsTable = "case_form_units"
+	CasesTable     = visibility.CasesTable
+	HoldersTable   = visibility.HoldersTable
+	AreasTable     = visibility.AreasTable
+	TasksTable     = "tasks"
+	CopiesTable    = "copies"
+	StagesTable    = "stages"
+	DeadlinesTable = "deadlines"
+	WaitsTable     = "waits"
+	SpellsTable    = "spells"
+	NoticesTable   = "notices"
+	ListsTable     = "list_versions"
+	EntriesTable   = "register_entries"
+	CountsTable    = visibility.CountsTable
+	WordsTable     = "case_words"
+	FormUnitsTable = "case_form_units"
 
-	alterationsTable = "alterations"
+	AlterationsTable = "alterations"
 )
 
 // SearchText joins texts for a search column, normalised in letter case and character width.
 func SearchText(parts ...string) string { return record.NormalizeForSearch(strings.Join(parts, "\n")) }
 
-// caseDoc is the stored JSON of a case: record.Case and the fields that only the store uses.
-type caseDoc struct {
+// CaseDoc is the stored JSON of a case: record.Case and the fields that only the store uses.
+type CaseDoc struct {
 	record.Case
 	caseLateness
 	Returns  []returnCount `json:"returns,omitempty"`
 	Amended  []int64       `json:"amended,omitempty"`  // the events that carry the application as corrected
-	Children []childCase   `json:"children,omitempty"` // cases that it has opened, in order
+	Children []ChildCase   `json:"children,omitempty"` // cases that it has opened, in order
 }
 
 // returnCount is how often a case was sent back from one stage to another, by rounds of the stage that sent it back:
@@ -192,14 +192,14 @@ type returnCount struct {
 	Since time.Time `json:"since"` // the first time
 }
 
-func newCaseRow(c caseDoc) (caseRow, error) {
+func newCaseRow(c CaseDoc) (CaseRow, error) {
 	body, err := db.Encode(c)
 	words := []string{c.Number, c.Title, c.Initiator, c.InitiatorName}
 	if c.Reference != "" {
 		words = append(words, c.Reference)
 	}
 
-	return caseRow{
+	return CaseRow{
 		Number:        c.Number,
 		Kind:          string(c.Kind),
 		State:         string(c.State),
@@ -218,8 +218,8 @@ func newCaseRow(c caseDoc) (caseRow, error) {
 	}, err
 }
 
-// taskDoc is the stored JSON of a task: record.Task and the fields that only the store uses.
-type taskDoc struct {
+// TaskDoc is the stored JSON of a task: record.Task and the fields that only the store uses.
+type TaskDoc struct {
 	record.Task
 	Back  string      `json:"back,omitempty"`  // the stage to which its answer sent the case back
 	Worst string      `json:"worst,omitempty"` // the worst card that it ever had
@@ -240,9 +240,9 @@ type taskDoc struct {
 	Superseded bool `json:"superseded,omitempty"`
 }
 
-func newTaskRow(number, id string, seq int64, t taskDoc) (taskRow, error) {
+func newTaskRow(number, id string, seq int64, t TaskDoc) (TaskRow, error) {
 	body, err := db.Encode(t)
-	return taskRow{
+	return TaskRow{
 		ID:         id,
 		CaseNumber: number,
 		OpenedSeq:  seq,
@@ -265,9 +265,9 @@ func newTaskRow(number, id string, seq int64, t taskDoc) (taskRow, error) {
 	}, err
 }
 
-func newCopyRow(number, id string, seq int64, c record.Copy) (copyRow, error) {
+func newCopyRow(number, id string, seq int64, c record.Copy) (CopyRow, error) {
 	body, err := db.Encode(c)
-	return copyRow{
+	return CopyRow{
 		CaseNumber: number,
 		ID:         id,
 		Seq:        seq,
@@ -280,9 +280,9 @@ func newCopyRow(number, id string, seq int64, c record.Copy) (copyRow, error) {
 	}, err
 }
 
-func newWaitRow(number, id string, seq int64, w record.Wait) (waitRow, error) {
+func newWaitRow(number, id string, seq int64, w record.Wait) (WaitRow, error) {
 	body, err := db.Encode(w)
-	return waitRow{
+	return WaitRow{
 		CaseNumber: number,
 		ID:         id,
 		Seq:        seq,
@@ -292,16 +292,16 @@ func newWaitRow(number, id string, seq int64, w record.Wait) (waitRow, error) {
 	}, err
 }
 
-func newBodyRow[V any](number, id string, seq int64, v V) (bodyRow, error) {
+func newBodyRow[V any](number, id string, seq int64, v V) (BodyRow, error) {
 	body, err := db.Encode(v)
-	return bodyRow{CaseNumber: number, ID: id, Seq: seq, Body: body}, err
+	return BodyRow{CaseNumber: number, ID: id, Seq: seq, Body: body}, err
 }
 
 func newDeadlineRow(number, id string, seq int64, d record.Deadline) (deadlineRow, error) {
 	row, err := newBodyRow(number, id, seq, d)
-	return deadlineRow{bodyRow: row, Paused: d.State == "paused"}, err
+	return deadlineRow{BodyRow: row, Paused: d.State == "paused"}, err
 }
 
-func newHolderRow(number string, h procedure.Holder) holderRow {
-	return holderRow{CaseNumber: number, Unit: h.Unit, Role: string(h.Role), UserID: h.User}
+func newHolderRow(number string, h procedure.Holder) HolderRow {
+	return HolderRow{CaseNumber: number, Unit: h.Unit, Role: string(h.Role), UserID: h.User}
 }

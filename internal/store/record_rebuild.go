@@ -33,7 +33,7 @@ func (s *Store) Rebuild(ctx context.Context) (record.Rebuilt, error) {
 			return fmt.Errorf("read the cases: %w", err)
 		}
 
-		var w rowset
+		var w Rows
 		for i, chain := range chains {
 			n, err := refold(tx, chain.CaseNumber, &w)
 			if err != nil {
@@ -42,7 +42,7 @@ func (s *Store) Rebuild(ctx context.Context) (record.Rebuilt, error) {
 			report.Cases++
 			report.Events += n
 			if i%100 == 99 || i == len(chains)-1 {
-				if err := w.write(script); err != nil {
+				if err := w.Write(script); err != nil {
 					return err
 				}
 			}
@@ -57,7 +57,7 @@ func (s *Store) Rebuild(ctx context.Context) (record.Rebuilt, error) {
 		if err := addClerksAsHolders(tx, db.Where("TRUE")); err != nil {
 			return err
 		}
-		if err := recomputeDeskCounts(tx); err != nil {
+		if err := RecomputeDeskCounts(tx); err != nil {
 			return err
 		}
 
@@ -98,13 +98,13 @@ func (s *Store) Refold(ctx context.Context, number string) error {
 		}
 
 		for _, row := range []any{
-			&holderRow{},
-			&taskRow{},
-			&copyRow{},
-			&waitRow{},
-			&noticeRow{},
-			&listRow{},
-			&registerEntryRow{},
+			&HolderRow{},
+			&TaskRow{},
+			&CopyRow{},
+			&WaitRow{},
+			&NoticeRow{},
+			&ListRow{},
+			&RegisterEntryRow{},
 			&formUnitRow{},
 		} {
 			if err := script.TX.Where("case_number = ?", number).Delete(row).Error; err != nil {
@@ -123,11 +123,11 @@ func (s *Store) Refold(ctx context.Context, number string) error {
 			}
 		}
 
-		var w rowset
+		var w Rows
 		if _, err := refold(script.TX, number, &w); err != nil {
 			return fmt.Errorf("fold %s: %w", number, err)
 		}
-		if err := w.write(script); err != nil {
+		if err := w.Write(script); err != nil {
 			return err
 		}
 		if err := script.Run(); err != nil {
@@ -156,20 +156,20 @@ func (s *Store) stopAppends(tx *gorm.DB) error {
 // dropProjections deletes the rows of all projections, except imported register entries, lists and notices.
 func (s *Store) dropProjections(tx *gorm.DB) error {
 	for _, table := range []string{
-		casesTable, holdersTable, areasTable, tasksTable, copiesTable, stagesTable, deadlinesTable, waitsTable,
-		spellsTable, wordsTable, formUnitsTable, countsTable, alterationsTable,
+		CasesTable, HoldersTable, AreasTable, TasksTable, CopiesTable, StagesTable, DeadlinesTable, WaitsTable,
+		SpellsTable, WordsTable, FormUnitsTable, CountsTable, AlterationsTable,
 	} {
 		if err := tx.Exec("DELETE FROM " + table).Error; err != nil {
 			return fmt.Errorf("drop %s: %w", table, err)
 		}
 	}
 
-	if err := tx.Where("imported_by = ''").Delete(&registerEntryRow{}).Error; err != nil {
-		return fmt.Errorf("drop %s: %w", entriesTable, err)
+	if err := tx.Where("imported_by = ''").Delete(&RegisterEntryRow{}).Error; err != nil {
+		return fmt.Errorf("drop %s: %w", EntriesTable, err)
 	}
 
 	// Imported lists and their notices come from no event and stay.
-	for _, row := range []any{&listRow{}, &noticeRow{}} {
+	for _, row := range []any{&ListRow{}, &NoticeRow{}} {
 		if err := tx.Where("case_number <> ?", "").Delete(row).Error; err != nil {
 			return fmt.Errorf("drop what was published: %w", err)
 		}
@@ -179,7 +179,7 @@ func (s *Store) dropProjections(tx *gorm.DB) error {
 }
 
 // refold folds all events of a case from scratch, adds the resulting rows to w, and returns how many events it folded.
-func refold(tx *gorm.DB, number string, w *rowset) (int64, error) {
+func refold(tx *gorm.DB, number string, w *Rows) (int64, error) {
 	f, err := foldFromScratch(tx, number)
 	if err != nil {
 		return 0, err
@@ -187,27 +187,27 @@ func refold(tx *gorm.DB, number string, w *rowset) (int64, error) {
 	if err := noteStoredIrregular(tx, f); err != nil {
 		return 0, err
 	}
-	return f.c.Seq, f.collectRows(w)
+	return f.Doc.Seq, f.CollectRows(w)
 }
 
 // foldFromScratch returns the fold of all events of a case.
-func foldFromScratch(tx *gorm.DB, number string) (*fold, error) {
+func foldFromScratch(tx *gorm.DB, number string) (*Fold, error) {
 	list, err := db.List(tx.Where("case_number = ?", number).Order("seq"), "events", eventRow.event)
 	if err != nil {
 		return nil, err
 	}
-	f, err := newFold(projections{}, number)
+	f, err := NewFold(Stored{}, number)
 	if err != nil {
 		return nil, err
 	}
-	return f, damage.Of(number, f.apply(list, nil))
+	return f, damage.Of(number, f.Apply(list, nil))
 }
 
 // refoldInBatches folds cases from scratch, and passes the rows of each batch to save, in one transaction for each.
-func (s *Store) refoldInBatches(ctx context.Context, numbers []string, save func(*gorm.DB, rowset) error) error {
+func (s *Store) refoldInBatches(ctx context.Context, numbers []string, save func(*gorm.DB, Rows) error) error {
 	for part := range slices.Chunk(numbers, indexBatch) {
 		err := s.db.Transaction(ctx, func(tx *gorm.DB) error {
-			var w rowset
+			var w Rows
 			for _, number := range part {
 				if _, err := refold(tx, number, &w); err != nil {
 					return fmt.Errorf("fold %s: %w", number, err)

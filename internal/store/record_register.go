@@ -40,7 +40,7 @@ func (s *Store) completeRegisterEntry(tx *gorm.DB, e *procedure.Event, before []
 
 	values := map[string]json.RawMessage{}
 	for _, c := range p.Columns {
-		if v := form[c.Field]; !c.Private && normalValue(v) != "" {
+		if v := form[c.Field]; !c.Private && NormalValue(v) != "" {
 			values[c.Field] = v
 		}
 	}
@@ -50,7 +50,7 @@ func (s *Store) completeRegisterEntry(tx *gorm.DB, e *procedure.Event, before []
 		if err != nil {
 			return err
 		}
-		values[keyMember] = digest(number)
+		values[KeyMember] = digest(number)
 	} else if err := s.keepErasedKey(tx, e.Case, p, values); err != nil {
 		return err
 	}
@@ -137,12 +137,12 @@ func (s *Store) keyDigester(tx *gorm.DB, register string) (func(number string) j
 // users who see an entry's case can read the entry. It is safe to repeat, and to run from several processes at once.
 func (s *Store) UpgradeRegisters(ctx context.Context) error {
 	var numbers []string
-	err := s.db.Read(ctx).Table(entriesTable).
+	err := s.db.Read(ctx).Table(EntriesTable).
 		Where("readers = ''").
 		Distinct().Order("case_number").
 		Pluck("case_number", &numbers).Error
 	if err != nil {
 		return fmt.Errorf("look for register entries without readers: %w", err)
 	}
-	return s.refoldInBatches(ctx, numbers, func(tx *gorm.DB, w rowset) error { return saveEntries(tx, w.entries) })
+	return s.refoldInBatches(ctx, numbers, func(tx *gorm.DB, w Rows) error { return SaveEntries(tx, w.Entries) })
 }

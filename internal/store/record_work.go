@@ -72,7 +72,7 @@ func (s *Store) intakeOf(tx *gorm.DB, number string, before []procedure.Event) (
 // writes that work.
 func (s *Store) completeListEntry(tx *gorm.DB, e *procedure.Event, before []procedure.Event) error {
 	var p procedure.Published
-	isOwn := func(c procedure.ListChange) bool { return writesOwnItem(c, e.Case) }
+	isOwn := func(c procedure.ListChange) bool { return WritesOwnItem(c, e.Case) }
 	if json.Unmarshal(e.Data, &p) != nil || !slices.ContainsFunc(p.Changes, isOwn) {
 		return nil
 	}
@@ -98,7 +98,7 @@ func (s *Store) completeListEntry(tx *gorm.DB, e *procedure.Event, before []proc
 		return err
 	}
 
-	err = tx.Table(casesTable).
+	err = tx.Table(CasesTable).
 		Select("coalesce(successor.name, units.name)").
 		Joins("JOIN units ON units.code = cases.unit").
 		Joins("LEFT JOIN units AS successor ON successor.code = units.merged_into").

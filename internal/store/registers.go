@@ -130,7 +130,7 @@ func (r *Reader) Registers(
 
 // filterRegisterRows returns the query for the rows that match a filter, with the columns of registerRowsBefore.
 func (r *Reader) filterRegisterRows(tx *gorm.DB, f record.RegisterFilter) (*gorm.DB, error) {
-	chosen := inSubtree("unit", f.Unit)
+	chosen := InSubtree("unit", f.Unit)
 	if f.ID != "" {
 		chosen = chosen.And(db.Where("row_id = ?", f.ID))
 	}
@@ -195,12 +195,12 @@ func (r *Reader) RegisterRows(
 		return page, err
 	}
 
-	var found []registerEntryRow
+	var found []RegisterEntryRow
 	if err := q.Select("row_id, at").Scan(&found).Error; err != nil {
 		return page, fmt.Errorf("read the register: %w", err)
 	}
-	found, page.Next = db.Cut(order, found, limit, func(e registerEntryRow) (int64, string) { return e.At, e.RowID })
-	ids := db.Map(found, func(e registerEntryRow) string { return e.RowID })
+	found, page.Next = db.Cut(order, found, limit, func(e RegisterEntryRow) (int64, string) { return e.At, e.RowID })
+	ids := db.Map(found, func(e RegisterEntryRow) string { return e.RowID })
 	if page.Items, err = assembleRegisterRows(queryReadableEntries(tx, f.Reader), ids); err != nil {
 		return page, err
 	}
@@ -217,13 +217,13 @@ func assembleRegisterRows(q *gorm.DB, ids []string) ([]record.RegisterRow, error
 	if len(ids) == 0 {
 		return nil, nil
 	}
-	var entries []registerEntryRow
+	var entries []RegisterEntryRow
 	if err := q.Where("row_id IN ?", db.Padded(ids)).Order(entryOrder).Find(&entries).Error; err != nil {
 		return nil, fmt.Errorf("read the entries of a register: %w", err)
 	}
 	rows := make([]record.RegisterRow, len(ids))
 	for _, e := range entries {
-		err := e.applyTo(&rows[slices.Index(ids, e.RowID)])
+		err := e.ApplyTo(&rows[slices.Index(ids, e.RowID)])
 		if err := damage.Skip(q.Statement.Context, err); err != nil {
 			return nil, err
 		}
@@ -237,9 +237,9 @@ func fillCaseTitles(tx *gorm.DB, s record.Scope, ids []string, rows []record.Reg
 		return nil
 	}
 
-	q := db.Fresh(tx).Table(casesTable).
+	q := db.Fresh(tx).Table(CasesTable).
 		Where("number IN (SELECT case_number FROM register_entries WHERE row_id IN ?)", db.Padded(ids))
-	cases, err := readCaseMap(visibility.LimitToScope(q, s, casesTable, "number"))
+	cases, err := readCaseMap(visibility.LimitToScope(q, s, CasesTable, "number"))
 	if err != nil {
 		return err
 	}
@@ -257,7 +257,7 @@ func fillCaseTitles(tx *gorm.DB, s record.Scope, ids []string, rows []record.Reg
 
 // readCaseMap returns the cases of a query on their table, by number.
 func readCaseMap(q *gorm.DB) (map[string]record.Case, error) {
-	list, err := listOfCases[record.Case](withBodies(q), "the cases")
+	list, err := ListOfCases[record.Case](WithBodies(q), "the cases")
 	err = damage.Skip(q.Statement.Context, err)
 	return slicex.Index(list, func(c record.Case) (string, record.Case) { return c.Number, c }), err
 }
@@ -274,7 +274,7 @@ func (r *Reader) RegisterNames(
 	}
 
 	tx := r.db.Read(ctx)
-	var found []registerEntryRow
+	var found []RegisterEntryRow
 	q := namedEntries(tx, reader).Select("name_id, max(CASE WHEN unit = ? THEN 1 ELSE 0 END) AS own", unit).
 		Where("district = ? AND register = ?", district, register)
 
@@ -296,7 +296,7 @@ func (r *Reader) RegisterNames(
 		var row record.RegisterRow
 		var name string
 		// numeric names are not suggested
-		if e.RowID != "" && e.applyTo(&row) == nil && json.Unmarshal(row.Name.Value, &name) == nil {
+		if e.RowID != "" && e.ApplyTo(&row) == nil && json.Unmarshal(row.Name.Value, &name) == nil {
 			names = append(names, name)
 		}
 	}
@@ -311,8 +311,8 @@ func namedEntries(tx *gorm.DB, reader record.RegisterReader) *gorm.DB {
 }
 
 // newestEntry returns unit's newest readable entry with nameID, or else the district's newest, or else the zero value.
-func newestEntry(tx *gorm.DB, reader record.RegisterReader, district, unit, nameID string) (registerEntryRow, error) {
-	var e registerEntryRow
+func newestEntry(tx *gorm.DB, reader record.RegisterReader, district, unit, nameID string) (RegisterEntryRow, error) {
+	var e RegisterEntryRow
 	result := namedEntries(tx, reader).
 		Select("*, CASE WHEN unit = ? THEN 1 ELSE 0 END AS own", unit).
 		Where("name_id = ? AND district = ?", nameID, district).
@@ -341,7 +341,7 @@ func (r *Reader) Registered(
 	if err != nil {
 		return nil, err
 	}
-	known := &procedure.KnownRow{Values: map[string]json.RawMessage{}, Case: e.source()}
+	known := &procedure.KnownRow{Values: map[string]json.RawMessage{}, Case: e.Source()}
 	for _, cell := range append(rows[0].Cells, rows[0].Name) {
 		known.Values[cell.Title] = cell.Value
 	}

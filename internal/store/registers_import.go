@@ -83,7 +83,7 @@ func (s *Store) newKeyAdder(
 	return func(row record.ImportedRow) map[string]json.RawMessage {
 		values := maps.Clone(row.Values)
 		if number := normalizeDocumentNumber(row.Number); number != "" {
-			values[keyMember] = digest(number)
+			values[KeyMember] = digest(number)
 		}
 		return values
 	}, err
@@ -98,16 +98,16 @@ func (s *Store) RowIdentifier(
 		keyed, err := s.newKeyAdder(tx, p)
 		identify = func(row record.ImportedRow) string {
 			values := keyed(row)
-			if p.Key != procedure.KeyName && values[keyMember] == nil {
+			if p.Key != procedure.KeyName && values[KeyMember] == nil {
 				return ""
 			}
-			return registerEntryRow{
+			return RegisterEntryRow{
 				District: district,
 				Register: p.Register,
 				Unit:     row.Unit,
-				RowKey:   rowKey(p, "", values),
-				Name:     normalValue(values[p.Columns[0].Field]),
-			}.rowID()
+				RowKey:   RowKey(p, "", values),
+				Name:     NormalValue(values[p.Columns[0].Field]),
+			}.ComputeRowID()
 		}
 		return err
 	})
@@ -163,9 +163,9 @@ func (s *Store) ImportRegister(
 			return err
 		}
 
-		entries := make([]registerEntryRow, len(rows))
+		entries := make([]RegisterEntryRow, len(rows))
 		for n, row := range rows {
-			entries[n] = registerEntryRow{
+			entries[n] = RegisterEntryRow{
 				CaseNumber: head.ID,
 				Seq:        int64(n + 1),
 				District:   district,
@@ -174,12 +174,12 @@ func (s *Store) ImportRegister(
 				ImportedBy: i.By,
 			}
 			p.State = row.State
-			if err := entries[n].fill(p, keyed(row)); err != nil {
+			if err := entries[n].Fill(p, keyed(row)); err != nil {
 				return err
 			}
 		}
 
-		if err := saveEntries(tx, entries); err != nil {
+		if err := SaveEntries(tx, entries); err != nil {
 			return err
 		}
 		return head.audit(tx, "导入台账", AppendChange(nil, "条数", "", strconv.Itoa(head.Entries)))
@@ -199,7 +199,7 @@ func (s *Store) WithdrawRegisterImport(ctx context.Context, id, by string, at ti
 		if err := tx.Where("id = ?", id).Take(&head).Error; err != nil {
 			return fmt.Errorf("read the import: %w", err)
 		}
-		if err := tx.Where("case_number = ?", id).Delete(&registerEntryRow{}).Error; err != nil {
+		if err := tx.Where("case_number = ?", id).Delete(&RegisterEntryRow{}).Error; err != nil {
 			return fmt.Errorf("delete the imported entries: %w", err)
 		}
 		return head.audit(tx, "撤回台账导入", AppendChange(nil, "条数", strconv.Itoa(head.Entries), ""))

@@ -17,7 +17,7 @@ import (
 func readableEntries(r record.RegisterReader, table string) db.Condition {
 	list := []db.Condition{db.Where(table+".readers = ?", string(procedure.ReadersDistrict))}
 	if len(r.Scope) > 0 {
-		c := visibility.To(r.Scope, casesTable, "number")
+		c := visibility.To(r.Scope, CasesTable, "number")
 		list = append(list, db.Where(
 			"EXISTS (SELECT 1 FROM cases WHERE cases.number = "+table+".case_number AND "+c.SQL()+")", c.Args()...,
 		))
@@ -32,6 +32,6 @@ func readableEntries(r record.RegisterReader, table string) db.Condition {
 }
 
 func queryReadableEntries(tx *gorm.DB, r record.RegisterReader) *gorm.DB {
-	c := readableEntries(r, entriesTable)
-	return db.Fresh(tx).Table(entriesTable).Where(c.SQL(), c.Args()...)
+	c := readableEntries(r, EntriesTable)
+	return db.Fresh(tx).Table(EntriesTable).Where(c.SQL(), c.Args()...)
 }

@@ -26,9 +26,9 @@ func (r *Reader) Overview(ctx context.Context, s record.Scope, f record.Overview
 		Parts: map[string]record.CaseCount{},
 		Ended: map[procedure.Kind]int{},
 	}
-	visible := visibility.To(s, casesTable, "number")
+	visible := visibility.To(s, CasesTable, "number")
 	chosen := visible.And(concerningUnit(f.Area))
-	var late []caseRow
+	var late []CaseRow
 
 	err := r.db.ReadWithCustomPlan(ctx, func(tx *gorm.DB) error {
 		if r.db.Postgres() { // starting its parallel workers takes longer than these queries
@@ -71,7 +71,7 @@ type heldCase struct {
 // readHeldCases returns the work for which the scope's units in f.Area answer, in the open cases that it sees.
 func (r *Reader) readHeldCases(tx *gorm.DB, s record.Scope, f record.OverviewFilter) ([]heldCase, error) {
 	work, streets := r.heldWork(f.Now, record.FocusLate, record.FocusSoon, record.FocusStuck), unitsOfStreets()
-	own, visible := isOwnWork(s, "work.unit", "work.case_number", f.Area), visibility.To(s, casesTable, "number")
+	own, visible := isOwnWork(s, "work.unit", "work.case_number", f.Area), visibility.To(s, CasesTable, "number")
 	grouped := db.Where(`SELECT work.case_number, work.cause, coalesce(streets.street, '') AS street,
 			min(work.due) AS due, count(*) AS items
 		FROM (`+work.SQL()+`) AS work LEFT JOIN `+streets.SQL()+` AS streets ON streets.unit = work.unit
@@ -132,7 +132,7 @@ func countHeldCases(held []heldCase, f record.OverviewFilter, o *record.Overview
 }
 
 // readLongestOverdue returns the n cases whose late work in held was due first, in that order.
-func readLongestOverdue(tx *gorm.DB, held []heldCase, n int) ([]caseRow, error) {
+func readLongestOverdue(tx *gorm.DB, held []heldCase, n int) ([]CaseRow, error) {
 	late := slicex.Filter(held, func(h heldCase) bool { return h.focus == record.FocusLate })
 	slices.SortFunc(late, func(a, b heldCase) int {
 		return cmp.Or(cmp.Compare(a.due, b.due), cmp.Compare(a.number, b.number))
@@ -148,9 +148,9 @@ func readLongestOverdue(tx *gorm.DB, held []heldCase, n int) ([]caseRow, error) 
 		return nil, nil
 	}
 
-	var rows []caseRow
+	var rows []CaseRow
 	err := db.Fresh(tx).Where("number IN ?", numbers).Find(&rows).Error
-	slices.SortFunc(rows, func(a, b caseRow) int {
+	slices.SortFunc(rows, func(a, b CaseRow) int {
 		return slices.Index(numbers, a.Number) - slices.Index(numbers, b.Number)
 	})
 	return rows, err
@@ -173,7 +173,7 @@ func (r *Reader) countSegments(tx *gorm.DB, c db.Condition, f record.OverviewFil
 		N, Departments int
 	}
 
-	err = db.Fresh(tx).Table(casesTable).
+	err = db.Fresh(tx).Table(CasesTable).
 		Select("cases.kind, ? AS segment, count(*) AS n, count(CASE WHEN ? THEN 1 END) AS departments",
 			segment, gorm.Expr(ofDepartments.SQL(), ofDepartments.Args()...)).
 		Where("cases.open = TRUE").
@@ -207,7 +207,7 @@ func countParts(tx *gorm.DB, c db.Condition, f record.OverviewFilter, o *record.
 		N    int
 	}
 
-	err := db.Fresh(tx).Table(casesTable).
+	err := db.Fresh(tx).Table(CasesTable).
 		Joins("CROSS JOIN units AS part").
 		Select("part.code, count(*) AS n").
 		Where(c.SQL(), c.Args()...).
@@ -251,8 +251,8 @@ func (r *Reader) countEnded(tx *gorm.DB, c db.Condition, f record.OverviewFilter
 // units answer, as in comingWork. It merges a case's lines that are equal.
 func (r *Reader) readAgenda(tx *gorm.DB, s record.Scope, f record.OverviewFilter, o *record.Overview) error {
 	from, to := soonBounds(f.Now)
-	seen := visibility.To(s, casesTable, "number")
-	visible := db.Fresh(tx).Table(casesTable).
+	seen := visibility.To(s, CasesTable, "number")
+	visible := db.Fresh(tx).Table(CasesTable).
 		Select("coalesce(?, ?)", r.db.BodyMember("title"), damage.Title).
 		Where("cases.number = coming.case_number AND cases.open = TRUE AND "+r.isRunning("coming.case_number")).
 		Where(seen.SQL(), seen.Args()...)

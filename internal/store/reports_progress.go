@@ -26,9 +26,9 @@ func (r *Reader) CaseHeads(
 	ctx context.Context, s record.Scope, kind procedure.Kind, since time.Time,
 ) ([]record.CaseHead, error) {
 	const columns = "SELECT number, (SELECT hash FROM chains WHERE case_number = cases.number), " + isSettled + " FROM "
-	visible := visibility.To(s, casesTable, "number")
+	visible := visibility.To(s, CasesTable, "number")
 	open := db.Where(
-		columns+casesTable+r.db.IndexedBy("cases_open_kind")+" WHERE open = TRUE AND kind = ?",
+		columns+CasesTable+r.db.IndexedBy("cases_open_kind")+" WHERE open = TRUE AND kind = ?",
 		string(kind),
 	)
 	closed := db.Where(columns+r.closedCasesTable()+" WHERE open = FALSE AND kind = ? AND changed_at >= ?",
@@ -125,9 +125,9 @@ func (p progressReader) readForms(numbers []string, amendments []db.Condition) e
 func (p progressReader) readTasks(numbers, stages []string) error {
 	wanted := []db.Condition{db.Where("open = TRUE")}
 	for _, stage := range stages {
-		wanted = append(wanted, mentionsStage(stage))
+		wanted = append(wanted, MentionsStage(stage))
 	}
-	table := tasksTable + p.db.IndexedBy("tasks_case")
+	table := TasksTable + p.db.IndexedBy("tasks_case")
 	query := db.Where("SELECT case_number, body FROM "+table+" WHERE case_number IN ?", numbers).And(db.Either(wanted))
 
 	inOrder := db.Where(query.SQL()+" ORDER BY case_number, opened_seq", query.Args()...)

@@ -142,13 +142,13 @@ func (s *Store) HoldRoll(ctx context.Context, number string, held bool, h person
 // lockRoll locks a case against concurrent holds and erasures of its roll, and returns an audit entry for the
 // caller to complete.
 func lockRoll(tx *gorm.DB, number string) (record.AuditEntry, error) {
-	var row caseRow
+	var row CaseRow
 	if err := db.ForUpdate(tx).Where("number = ?", number).Take(&row).Error; err != nil {
 		return record.AuditEntry{}, fmt.Errorf("lock the case of a roll: %w", err)
 	}
 	kase, err := db.Decode[record.Case](row.Body)
 	if err != nil { // its personal data is still erased in time
-		kase = row.remains()
+		kase = row.Remains()
 	}
 	area, err := AreaOfUnit(tx, row.Unit)
 	return record.AuditEntry{Kind: record.AuditRetention, Thing: number, Name: kase.Title, Area: area}, err

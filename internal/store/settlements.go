@@ -36,7 +36,7 @@ func (r *Reader) UnsettledCases(ctx context.Context, kinds []procedure.Kind, uni
 	if len(kinds) == 0 {
 		return nil, nil
 	}
-	table := casesTable + r.db.IndexedBy("cases_may_owe") // SQLite would read all cases of the units
+	table := CasesTable + r.db.IndexedBy("cases_may_owe") // SQLite would read all cases of the units
 	q := r.db.Read(ctx).Table(table).
 		Where("state IN ('withdrawn', 'cancelled', 'terminated') AND debtless_at <> changed_at AND kind IN ?", kinds).
 		Where("NOT " + isSettled).
@@ -44,7 +44,7 @@ func (r *Reader) UnsettledCases(ctx context.Context, kinds []procedure.Kind, uni
 	if units != nil {
 		q = q.Where("unit IN ?", units)
 	}
-	return listOfCases[record.Case](q.Select("number AS case_number, body"), "the unsettled cases")
+	return ListOfCases[record.Case](q.Select("number AS case_number, body"), "the unsettled cases")
 }
 
 // debtlessBatch is how many cases one transaction marks, so that other writers wait only briefly.

@@ -64,7 +64,7 @@ func (s *Store) PutUnit(tx *gorm.DB, u record.Unit, once bool) error {
 	row.Former = old.Former
 	row.MergedInto = old.MergedInto
 	row.Joined = old.Joined
-	if row.Name == old.plainName() {
+	if row.Name == old.PlainName() {
 		row.Name, row.OwnName = old.Name, old.OwnName
 	}
 	if old.Path != u.Path { // an append that reads the old path must not slip in between
@@ -83,14 +83,14 @@ func (s *Store) PutUnit(tx *gorm.DB, u record.Unit, once bool) error {
 	}
 
 	if old.Path != u.Path {
-		if err := recomputeAreas(tx, u.Code); err != nil {
+		if err := RecomputeAreas(tx, u.Code); err != nil {
 			return err
 		}
 	}
 
 	var namesakes int64
 	err = tx.Model(&UnitRow{}).
-		Where("district = ? AND (name = ? OR own_name = ?)", row.District, row.plainName(), row.plainName()).
+		Where("district = ? AND (name = ? OR own_name = ?)", row.District, row.PlainName(), row.PlainName()).
 		Count(&namesakes).Error
 	if err != nil {
 		return fmt.Errorf("look for namesakes: %w", err)
@@ -191,7 +191,7 @@ func (s *Store) editTree(tx *gorm.DB, edit func(record.Tree) error) (before, aft
 		}
 	}
 
-	return before, after, recomputeAreas(tx, moved...)
+	return before, after, RecomputeAreas(tx, moved...)
 }
 
 // CaseTime returns the case time of the request that a transaction serves, or the engine time if its context
@@ -207,13 +207,13 @@ func (s *Store) CaseTime(tx *gorm.DB) time.Time {
 func (r *Reader) Units(ctx context.Context) ([]record.Unit, error) { return readUnits(r.db.Read(ctx)) }
 
 func readUnits(q *gorm.DB) ([]record.Unit, error) {
-	return db.List(q.Order("path"), "units", UnitRow.unit)
+	return db.List(q.Order("path"), "units", UnitRow.Unit)
 }
 
 // Unit returns the unit with a code, and refuses with CodeUnit if there is none.
 func (r *Reader) Unit(ctx context.Context, code string) (record.Unit, error) {
 	return db.Get(r.db.Read(ctx).Where("code = ?", code), "the unit", db.NotFound(CodeUnit, "单位 %.40q 不存在", code),
-		UnitRow.unit)
+		UnitRow.Unit)
 }
 
 // inDistrict selects the rows whose column names a district, or a street that was its own district and has joined that
@@ -235,7 +235,7 @@ func auditUnitRows(tx *gorm.DB, old, now UnitRow) error {
 	if old.Code == "" {
 		d.What = "新建单位"
 	}
-	d.Changes = AppendChange(d.Changes, "名称", old.plainName(), now.plainName())
+	d.Changes = AppendChange(d.Changes, "名称", old.PlainName(), now.PlainName())
 	d.Changes = AppendChange(d.Changes, "层级", old.Level, now.Level)
 	d.Changes = AppendChange(d.Changes, "上级单位", old.Parent, now.Parent)
 	d.Changes = AppendChange(d.Changes, "状态", EnabledLabel(old.Disabled), EnabledLabel(now.Disabled))

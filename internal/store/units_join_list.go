@@ -15,7 +15,7 @@ import (
 // the street's. Otherwise the work that the street's cases have admitted is added to the district's list. The street's
 // running cases then publish to that list (see ListOwner). It may refuse: see requireNoRevision.
 func JoinList(o *Reorganiser) error {
-	var own, theirs []listRow
+	var own, theirs []ListRow
 	if err := o.TX.Where("district = ?", o.Unit).Order("year, n").Find(&own).Error; err != nil {
 		return err
 	}
@@ -51,7 +51,7 @@ func JoinList(o *Reorganiser) error {
 // mean other items in the district's list.
 func (o *Reorganiser) requireNoRevision() error {
 	var numbers []string
-	err := o.TX.Table(casesTable).
+	err := o.TX.Table(CasesTable).
 		Where("open = ? AND kind = ? AND unit IN ?", true, "revision", o.Moved).
 		Order("number").
 		Pluck("number", &numbers).Error
@@ -68,7 +68,7 @@ func (o *Reorganiser) requireNoRevision() error {
 
 // adoptList continues the street's list as the district's. Items keep their numbers, and versions count on from the
 // street's newest, so that no later item gets one of those numbers.
-func (o *Reorganiser) adoptList(newest listRow, items []procedure.ListItem) error {
+func (o *Reorganiser) adoptList(newest ListRow, items []procedure.ListItem) error {
 	v, err := o.allocateListVersion(newest, "沿用"+o.Before[o.Unit].Name+"的清单")
 	if err != nil {
 		return err
@@ -81,7 +81,7 @@ func (o *Reorganiser) adoptList(newest listRow, items []procedure.ListItem) erro
 // addAdmittedWork publishes a new version of the district's list, with the unexpired admitted work among the
 // street's items added under new numbers. theirs are the district's versions, oldest first. It publishes nothing if
 // there is no such work.
-func (o *Reorganiser) addAdmittedWork(theirs []listRow, items []procedure.ListItem) error {
+func (o *Reorganiser) addAdmittedWork(theirs []ListRow, items []procedure.ListItem) error {
 	o.AddEffect("以后用区里的清单。")
 	items = slices.DeleteFunc(items, func(it procedure.ListItem) bool {
 		return it.Case == "" || (it.ValidUntil != "" && it.ValidUntil < o.Day.String())
@@ -101,7 +101,7 @@ func (o *Reorganiser) addAdmittedWork(theirs []listRow, items []procedure.ListIt
 
 	var titles []string
 	for i, it := range items {
-		it.No = itemNumber(v.Version, i+1)
+		it.No = ItemNumber(v.Version, i+1)
 		v.Items, titles = append(v.Items, it), append(titles, it.Title)
 	}
 
@@ -112,7 +112,7 @@ func (o *Reorganiser) addAdmittedWork(theirs []listRow, items []procedure.ListIt
 
 // allocateListVersion allocates and returns a new version of the district's list, without items, numbered
 // higher than after.
-func (o *Reorganiser) allocateListVersion(after listRow, why string) (record.ListVersion, error) {
+func (o *Reorganiser) allocateListVersion(after ListRow, why string) (record.ListVersion, error) {
 	now := o.store.CaseTime(o.TX)
 	year := max(calendar.DateOf(now).Year, after.Year)
 	n, err := NextCounterValue(o.TX, o.To, listCounter, year)
@@ -122,7 +122,7 @@ func (o *Reorganiser) allocateListVersion(after listRow, why string) (record.Lis
 	by, _ := record.AuditActorOf(o.TX.Statement.Context)
 	return record.ListVersion{
 		District:  o.To,
-		Version:   formatListVersion(year, int(n)),
+		Version:   FormatListVersion(year, int(n)),
 		Why:       why,
 		By:        by.By.Name,
 		Published: now,

@@ -27,8 +27,8 @@ func UnitsUnderPath(tx *gorm.DB, prefix string) *gorm.DB {
 	return db.Fresh(tx).Table("units").Select("code").Where("path >= ? AND path < ?", prefix, prefix+string(db.MaxRune))
 }
 
-// inSubtree is the condition that a column names a unit or one below it. The empty unit selects all.
-func inSubtree(column, unit string) db.Condition {
+// InSubtree is the condition that a column names a unit or one below it. The empty unit selects all.
+func InSubtree(column, unit string) db.Condition {
 	if unit == "" {
 		return db.Where("1 = 1")
 	}
@@ -58,7 +58,7 @@ type UnitRow struct {
 
 func (UnitRow) TableName() string { return "units" }
 
-func (r UnitRow) unit() (u record.Unit, err error) {
+func (r UnitRow) Unit() (u record.Unit, err error) {
 	u = record.Unit{
 		Code:       r.Code,
 		Name:       r.Name,
@@ -77,15 +77,15 @@ func (r UnitRow) unit() (u record.Unit, err error) {
 	return u, err
 }
 
-// plainName returns the unit's name without the qualifier that tells it from namesakes.
-func (r UnitRow) plainName() string { return cmp.Or(r.OwnName, r.Name) }
+// PlainName returns the unit's name without the qualifier that tells it from namesakes.
+func (r UnitRow) PlainName() string { return cmp.Or(r.OwnName, r.Name) }
 
-// nameInCase returns the unit's name in a case: its present name, or the one that it had when the case was closed.
-func (r UnitRow) nameInCase(closed *time.Time) (string, error) {
+// NameInCase returns the unit's name in a case: its present name, or the one that it had when the case was closed.
+func (r UnitRow) NameInCase(closed *time.Time) (string, error) {
 	if closed == nil || r.Former == "" {
 		return r.Name, nil
 	}
-	u, err := r.unit()
+	u, err := r.Unit()
 	return u.NameAt(*closed), err
 }
 

@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/projection"
 	"gongzhi/internal/store/visibility"
 )
 
@@ -22,19 +23,19 @@ func (r *Reader) CountAlteredCases(
 	f.Altered = record.AlterationFilter{}
 	altered := db.UnionAll(db.Map(ways, func(how record.Alteration) db.Condition {
 		period.How = how
-		set := AlteredCases(period)
+		set := projection.AlteredCases(period)
 		return db.Where("SELECT CAST(? AS TEXT) AS how, case_number FROM ("+set.SQL()+") AS altered",
 			append([]any{string(how)}, set.Args()...)...)
 	})...)
 
-	c := visibility.To(s, CasesTable, "number").And(concerningUnit(f.Area))
+	c := visibility.To(s, projection.CasesTable, "number").And(concerningUnit(f.Area))
 	var rows []struct {
 		How record.Alteration
 		N   int
 	}
 	err := r.db.ReadWithCustomPlan(ctx, func(tx *gorm.DB) error {
 		matching := r.filterCases(db.Fresh(tx).Where(c.SQL(), c.Args()...), s, f)
-		return r.db.JoinByLookup(matching, altered, "case_number", CasesTable, "number").
+		return r.db.JoinByLookup(matching, altered, "case_number", projection.CasesTable, "number").
 			Select("sought.how, count(*) AS n").Group("sought.how").Scan(&rows).Error
 	})
 

@@ -11,6 +11,7 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/projection"
 	"gongzhi/internal/store/visibility"
 )
 
@@ -96,10 +97,10 @@ func limitToAreaAndThing(q *gorm.DB, f record.AuditFilter) (*gorm.DB, error) {
 // selectCasesWithText returns a query for the numbers of a scope's cases that have a text in their number, title,
 // applicant or the form's fields that are not private.
 func selectCasesWithText(tx *gorm.DB, s record.Scope, text string) *gorm.DB {
-	inForm := Containing(db.Fresh(tx).Table(WordsTable).Select("case_number"), "words", text)
-	q := db.Fresh(tx).Table(CasesTable).Select("number").
+	inForm := Containing(db.Fresh(tx).Table(projection.WordsTable).Select("case_number"), "words", text)
+	q := db.Fresh(tx).Table(projection.CasesTable).Select("number").
 		Where(Containing(db.Fresh(tx), "search", text).Or("number IN (?)", inForm))
-	return visibility.LimitToScope(q, s, CasesTable, "number")
+	return visibility.LimitToScope(q, s, projection.CasesTable, "number")
 }
 
 // findExportsOf returns the numbers of those exports among entries that held a case of the query cases. With a limit it

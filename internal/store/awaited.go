@@ -16,6 +16,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
 	"gongzhi/internal/store/jsonlike"
+	"gongzhi/internal/store/projection"
 )
 
 // This file lists what open cases are still waiting for, such as an unanswered task or a reply from an outside party. A
@@ -116,7 +117,7 @@ func scanTaskWithFilingUnit(rows *sql.Rows) (t *filedTask, err error) {
 	if err := rows.Scan(&number, &body, &name, &t.filer); err != nil {
 		return t, err
 	}
-	t.Task, err = DecodeOfCase[record.Task](number, body)
+	t.Task, err = projection.DecodeOfCase[record.Task](number, body)
 	t.Holder = withUnitName(t.Holder, name)
 	return t, err
 }
@@ -132,10 +133,10 @@ func scanWithCase[V any](rows *sql.Rows) (v withCase[V], err error) {
 	if err := rows.Scan(&number, &body, &kase); err != nil {
 		return v, err
 	}
-	if v.kase, err = DecodeOfCase[record.Case](number, kase); err != nil {
+	if v.kase, err = projection.DecodeOfCase[record.Case](number, kase); err != nil {
 		return v, err
 	}
-	v.value, err = DecodeOfCase[V](number, body)
+	v.value, err = projection.DecodeOfCase[V](number, body)
 	return v, err
 }
 
@@ -258,7 +259,7 @@ func (l *itemList) addWaits(ctx context.Context) error {
 	}
 
 	for _, w := range waits {
-		if CompleteLegacyWait(w.value).Outside {
+		if projection.CompleteLegacyWait(w.value).Outside {
 			continue
 		}
 		planner, err := l.plannerOf(ctx, w.kase.Unit)
@@ -309,9 +310,9 @@ func (l *itemList) addPauses(ctx context.Context) error {
 
 // addSuspensions adds the cases that have been suspended longer than expected.
 func (l *itemList) addSuspensions(ctx context.Context) error {
-	cases, unread := db.Gather(l.reader.db.Read(ctx), "suspended cases", ScanOfCase[record.Case],
+	cases, unread := db.Gather(l.reader.db.Read(ctx), "suspended cases", projection.ScanOfCase[record.Case],
 		`SELECT number, body FROM cases`+l.reader.db.IndexedBy("cases_suspended")+
-			` WHERE cases.open = TRUE AND `+SuspendedCase)
+			` WHERE cases.open = TRUE AND `+projection.SuspendedCase)
 	if err := each.IgnoreBadItems(unread); err != nil {
 		return err
 	}

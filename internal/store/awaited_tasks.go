@@ -11,6 +11,8 @@ import (
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/projection"
+	"gongzhi/internal/store/unittable"
 )
 
 // This file adds two derived facts to tasks when they are read: whether a task is optional, and the day by which a task
@@ -79,7 +81,7 @@ func (r *Reader) excludeOptionalTasks(ctx context.Context, cases []record.Case) 
 			return open.Optional(procedures[c.Number], t)
 		})
 		if len(required) < len(open.Tasks) {
-			SummarizeTasks(&cases[i], required)
+			projection.SummarizeTasks(&cases[i], required)
 		}
 	}
 
@@ -156,7 +158,7 @@ func (e *expectations) procedureOf(ctx context.Context, kind procedure.Kind, ver
 func (e *expectations) plannerOf(ctx context.Context, unit string) (awaited.Planner, error) {
 	district, known := e.districts[unit]
 	if !known {
-		units, err := UnitsByCode(e.reader.db.Read(ctx), []string{unit})
+		units, err := unittable.UnitsByCode(e.reader.db.Read(ctx), []string{unit})
 		if err != nil {
 			return awaited.Planner{}, err
 		}
@@ -214,7 +216,7 @@ func (e *expectations) mayBeLate(ctx context.Context, by time.Time) (db.Conditio
 	for _, p := range e.reader.published.compiled { // a definition cannot declare NoLaterThan
 		for _, stage := range p.Stages {
 			if stage.NoLaterThan != "" {
-				either = append(either, MentionsStage(stage.Name))
+				either = append(either, projection.MentionsStage(stage.Name))
 			}
 		}
 	}
@@ -270,9 +272,9 @@ const casesPerQuery = 500
 // readCases caches in e.open the open tasks and waits of the cases, and their ended tasks of stages. It skips
 // cases already cached, and damaged tasks, which the sweep reports.
 func (e *expectations) readCases(ctx context.Context, numbers, stages []string) error {
-	wanted := db.Where(StillOpen)
+	wanted := db.Where(projection.StillOpen)
 	if len(stages) > 0 {
-		wanted = db.Either(append(db.Map(stages, MentionsStage), wanted))
+		wanted = db.Either(append(db.Map(stages, projection.MentionsStage), wanted))
 	}
 	numbers = slices.DeleteFunc(slices.Compact(slices.Sorted(slices.Values(numbers))), func(number string) bool {
 		_, read := e.open[number]
@@ -280,11 +282,11 @@ func (e *expectations) readCases(ctx context.Context, numbers, stages []string) 
 	})
 
 	for some := range slices.Chunk(numbers, casesPerQuery) {
-		q := e.reader.db.Read(ctx).Model(&TaskRow{}).
+		q := e.reader.db.Read(ctx).Model(&projection.TaskRow{}).
 			Select("case_number, body").
 			Where("case_number IN ?", some).
 			Where(wanted.SQL(), wanted.Args()...)
-		tasks, err := ListOfCases[record.Task](q.Order("case_number, opened_seq"), "the tasks of the cases")
+		tasks, err := projection.ListOfCases[record.Task](q.Order("case_number, opened_seq"), "the tasks of the cases")
 		if err := each.IgnoreBadItems(err); err != nil {
 			return err
 		}

@@ -12,6 +12,7 @@ import (
 	"gongzhi/internal/platform/each"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/projection"
 	"gongzhi/internal/store/visibility"
 )
 
@@ -179,7 +180,7 @@ func (r *Reader) RunningDeadlines(ctx context.Context, s record.Scope) ([]record
 		return nil
 	}
 
-	c := visibility.To(s, CasesTable, "number")
+	c := visibility.To(s, projection.CasesTable, "number")
 	query := `SELECT cases.number, deadlines.body, cases.body FROM cases JOIN deadlines ON deadlines.case_number = cases.number
 		WHERE cases.open = TRUE AND deadlines.paused = FALSE AND ` + c.SQL() + ` ORDER BY cases.number, deadlines.seq`
 	if err := db.Each(r.db.Read(ctx), scan, query, c.Args()); err != nil {

@@ -17,6 +17,8 @@ import (
 	"gongzhi/internal/slicex"
 	"gongzhi/internal/store/db"
 	"gongzhi/internal/store/jsonlike"
+	"gongzhi/internal/store/projection"
+	"gongzhi/internal/store/unittable"
 	"gongzhi/internal/store/visibility"
 )
 
@@ -26,8 +28,8 @@ import (
 // Case returns a case that the scope sees. It returns CodeCase both for an invisible and for an unknown one.
 func (r *Reader) Case(ctx context.Context, s record.Scope, number string) (record.Case, error) {
 	var body string
-	var unit UnitRow
-	c := visibility.To(s, CasesTable, "number")
+	var unit unittable.UnitRow
+	c := visibility.To(s, projection.CasesTable, "number")
 	err := r.db.Read(ctx).Raw("SELECT body, "+filingUnit+" FROM cases WHERE number = ? AND "+c.SQL(),
 		append([]any{number}, c.Args()...)...).Row().Scan(&body, &unit.Name, &unit.Former)
 	if errors.Is(err, sql.ErrNoRows) {
@@ -72,13 +74,13 @@ func (r *Reader) HasSupersededTasks(ctx context.Context, number string, n int) (
 // condition on tasks.
 func (r *Reader) readDesk(ctx context.Context, s record.Scope, number, ofTasks string) (record.Desk, error) {
 	desk := record.Desk{Tasks: []record.Task{}, Stages: []record.Stage{}}
-	c := visibility.To(s, CasesTable, "number")
+	c := visibility.To(s, projection.CasesTable, "number")
 	found := false
 
 	scan := func(rows *sql.Rows) error {
 		var what, id, body string
 		var seq int64
-		var unit UnitRow
+		var unit unittable.UnitRow
 		err := rows.Scan(&what, &seq, &id, &body, &unit.Name, &unit.Former)
 		switch {
 		case err != nil:
@@ -103,7 +105,7 @@ func (r *Reader) readDesk(ctx context.Context, s record.Scope, number, ofTasks s
 			desk.Tasks = append(desk.Tasks, t)
 		default:
 			var stage record.Stage
-			stage, err = DecodeOfCase[record.Stage](number, body)
+			stage, err = projection.DecodeOfCase[record.Stage](number, body)
 			desk.Stages = append(desk.Stages, stage)
 		}
 
@@ -128,14 +130,14 @@ func (r *Reader) readDesk(ctx context.Context, s record.Scope, number, ofTasks s
 
 // decodeCases decodes cases for display: it fills in the names of procedures and units, and leaves optional tasks out
 // of the summaries. A damaged case has only what its columns say.
-func (r *Reader) decodeCases(ctx context.Context, rows []CaseRow) ([]record.Case, error) {
-	units := db.Map(rows, func(row CaseRow) string { return row.Unit })
-	names, err := UnitsByCode(r.db.Read(ctx), units)
+func (r *Reader) decodeCases(ctx context.Context, rows []projection.CaseRow) ([]record.Case, error) {
+	units := db.Map(rows, func(row projection.CaseRow) string { return row.Unit })
+	names, err := unittable.UnitsByCode(r.db.Read(ctx), units)
 	if err != nil {
 		return nil, err
 	}
 
-	list, err := db.Convert(rows, func(row CaseRow) (record.Case, error) {
+	list, err := db.Convert(rows, func(row projection.CaseRow) (record.Case, error) {
 		c, err := r.decodeCase(row.Number, row.Body, names[row.Unit])
 		if !damage.Is(err) {
 			return c, err
@@ -163,8 +165,8 @@ func (r *Reader) decodeCases(ctx context.Context, rows []CaseRow) ([]record.Case
 
 // decodeCase decodes a case and fills in the names of its procedure and unit, and of an end for which its
 // procedure has own words.
-func (r *Reader) decodeCase(number, body string, unit UnitRow) (record.Case, error) {
-	c, err := DecodeOfCase[record.Case](number, body)
+func (r *Reader) decodeCase(number, body string, unit unittable.UnitRow) (record.Case, error) {
+	c, err := projection.DecodeOfCase[record.Case](number, body)
 	if err != nil {
 		return c, err
 	}
@@ -179,13 +181,13 @@ func (r *Reader) decodeCase(number, body string, unit UnitRow) (record.Case, err
 
 // CaseDeadlines returns the clocks of a case, without the day-by-day ledger.
 func (r *Reader) CaseDeadlines(ctx context.Context, number string) ([]record.Deadline, error) {
-	return readCaseBodies[record.Deadline](r.db.Read(ctx), DeadlinesTable, number)
+	return readCaseBodies[record.Deadline](r.db.Read(ctx), projection.DeadlinesTable, number)
 }
 
 // CurrentDeadlines is CaseDeadlines with only the named clocks and those that have not stopped. The condition on the
 // body is that of the index deadlines_unstopped.
 func (r *Reader) CurrentDeadlines(ctx context.Context, number string, clocks []string) ([]record.Deadline, error) {
-	return db.Gather(r.db.Read(ctx), "the current deadlines", ScanOfCase[record.Deadline],
+	return db.Gather(r.db.Read(ctx), "the current deadlines", projection.ScanOfCase[record.Deadline],
 		`SELECT case_number, body FROM (
 		SELECT case_number, seq, id, body FROM deadlines WHERE case_number = ? AND id IN ?
 		UNION SELECT case_number, seq, id, body FROM deadlines
@@ -196,14 +198,14 @@ func (r *Reader) CurrentDeadlines(ctx context.Context, number string, clocks []s
 // ClockDeadlines returns the case's clock with the name clock as a list of one, or an empty list if the case
 // has no such clock.
 func (r *Reader) ClockDeadlines(ctx context.Context, number, clock string) ([]record.Deadline, error) {
-	return readCaseBodies[record.Deadline](r.db.Read(ctx).Where("id = ?", clock), DeadlinesTable, number)
+	return readCaseBodies[record.Deadline](r.db.Read(ctx).Where("id = ?", clock), projection.DeadlinesTable, number)
 }
 
 // CaseWaits returns the waits of a case, closed ones too.
 func (r *Reader) CaseWaits(ctx context.Context, number string) ([]record.Wait, error) {
-	list, err := readCaseBodies[record.Wait](r.db.Read(ctx), WaitsTable, number)
+	list, err := readCaseBodies[record.Wait](r.db.Read(ctx), projection.WaitsTable, number)
 	for i, w := range list {
-		list[i] = CompleteLegacyWait(w)
+		list[i] = projection.CompleteLegacyWait(w)
 	}
 	return list, err
 }
@@ -214,16 +216,16 @@ func (r *Reader) OpenWaits(ctx context.Context, numbers []string) ([]record.Wait
 	if len(numbers) == 0 {
 		return nil, nil
 	}
-	q := r.db.Read(ctx).Table(WaitsTable).Select("case_number, body").
-		Where("case_number IN ? AND "+StillOpen, numbers).Order("case_number, seq, id")
-	waits, err := ListOfCases[record.Wait](q, "what cases wait for")
+	q := r.db.Read(ctx).Table(projection.WaitsTable).Select("case_number, body").
+		Where("case_number IN ? AND "+projection.StillOpen, numbers).Order("case_number, seq, id")
+	waits, err := projection.ListOfCases[record.Wait](q, "what cases wait for")
 	damage.Note(ctx, err)
-	return slicex.Map(waits, CompleteLegacyWait), each.IgnoreBadItems(err)
+	return slicex.Map(waits, projection.CompleteLegacyWait), each.IgnoreBadItems(err)
 }
 
 // CaseCopies returns the copies (抄送) of a case.
 func (r *Reader) CaseCopies(ctx context.Context, number string) ([]record.Copy, error) {
-	list, err := readCaseBodies[record.Copy](r.db.Read(ctx), CopiesTable, number)
+	list, err := readCaseBodies[record.Copy](r.db.Read(ctx), projection.CopiesTable, number)
 	if err != nil || len(list) == 0 {
 		return list, err
 	}
@@ -240,7 +242,7 @@ func (r *Reader) CaseCopies(ctx context.Context, number string) ([]record.Copy, 
 // readCaseBodies decodes a case's rows in a projection table, in the order of the events that created them.
 func readCaseBodies[V any](tx *gorm.DB, table, number string) ([]V, error) {
 	q := tx.Table(table).Select("case_number, id, seq, body").Where("case_number = ?", number).Order("seq, id")
-	return db.List(q, table, func(row BodyRow) (V, error) { return DecodeOfCase[V](number, row.Body) })
+	return db.List(q, table, func(row projection.BodyRow) (V, error) { return projection.DecodeOfCase[V](number, row.Body) })
 }
 
 // Events returns the events of a case after a sequence number, in order; limit 0 returns all.
@@ -309,8 +311,8 @@ func (r *Reader) Visible(ctx context.Context, s record.Scope, numbers []string) 
 		return nil, nil
 	}
 	var found []string
-	c := visibility.To(s, CasesTable, "number")
-	err := r.db.Read(ctx).Table(CasesTable).
+	c := visibility.To(s, projection.CasesTable, "number")
+	err := r.db.Read(ctx).Table(projection.CasesTable).
 		Where("number IN ?", numbers).
 		Where(c.SQL(), c.Args()...).
 		Pluck("number", &found).Error

@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/projection"
 )
 
 // This file reads the amounts of cases, which are stored with the words of their forms: see money.FindCaseAmount.
@@ -33,7 +34,7 @@ func (r *Reader) CaseAmounts(ctx context.Context, numbers []string) (map[string]
 
 // listReachedStages returns the stages in which an ended case of a designed procedure has had a task, and nothing for
 // any other case.
-func (r *Reader) listReachedStages(tx *gorm.DB, c CaseDoc) (stages []string, err error) {
+func (r *Reader) listReachedStages(tx *gorm.DB, c projection.CaseDoc) (stages []string, err error) {
 	if c.State.Open() || r.isBuiltIn(c.Kind) {
 		return nil, nil
 	}
@@ -89,7 +90,7 @@ func (r *Reader) narrowedCases(tx *gorm.DB, s record.Scope, f record.CaseFilter)
 	if err != nil || !found {
 		return matching, err
 	}
-	return r.db.JoinByLookup(matching, set, "case_number", CasesTable, "number").Session(&gorm.Session{}), nil
+	return r.db.JoinByLookup(matching, set, "case_number", projection.CasesTable, "number").Session(&gorm.Session{}), nil
 }
 
 var largestAmounts = db.Descending("cases.amount", "sort_key", "number")
@@ -103,7 +104,7 @@ func (r *Reader) casesByAmount(
 		SortKey int64
 	}
 
-	var rows []CaseRow
+	var rows []projection.CaseRow
 	err = r.db.ReadWithCustomPlan(ctx, func(tx *gorm.DB) error {
 		matching, err := r.narrowedCases(tx, s, f)
 		if err != nil {
@@ -122,7 +123,7 @@ func (r *Reader) casesByAmount(
 		page.Next = next
 		numbers := slicex.Map(keys, func(k key) string { return k.Number })
 		result := db.Fresh(tx).Where("number IN ?", numbers).Find(&rows)
-		slices.SortFunc(rows, func(a, b CaseRow) int {
+		slices.SortFunc(rows, func(a, b projection.CaseRow) int {
 			return slices.Index(numbers, a.Number) - slices.Index(numbers, b.Number)
 		})
 		return db.ErrorOf(result, "read cases")

@@ -7,6 +7,7 @@ import (
 	"gongzhi/internal/platform/each"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/projection"
 )
 
 // This file reads, for a page of cases at once, what says who is awaited in them. It leaves out damaged rows, which
@@ -22,7 +23,7 @@ func (r *Reader) CasesNumbered(ctx context.Context, numbers []string) (map[strin
 func (r *Reader) OpenTasksOf(ctx context.Context, numbers []string) (tasks []record.Task, _ error) {
 	for some := range slices.Chunk(numbers, numbersPerQuery) {
 		found, err := db.Gather(r.db.Read(ctx), "the open tasks of cases", scanTaskWithFilingUnit,
-			selectFiledTasks+" WHERE case_number IN ? AND superseded = FALSE AND "+StillOpen+
+			selectFiledTasks+" WHERE case_number IN ? AND superseded = FALSE AND "+projection.StillOpen+
 				" ORDER BY case_number, opened_seq", db.Padded(some))
 		if err := each.IgnoreBadItems(err); err != nil {
 			return nil, err
@@ -40,7 +41,7 @@ func (r *Reader) TaskDeadlines(ctx context.Context, tasks []record.Task) (deadli
 		numbers := db.Map(some, func(t record.Task) string { return t.Case })
 		clocks := db.Map(some, func(t record.Task) string { return t.Clock })
 
-		found, err := db.Gather(r.db.Read(ctx), "the deadlines of tasks", ScanOfCase[record.Deadline],
+		found, err := db.Gather(r.db.Read(ctx), "the deadlines of tasks", projection.ScanOfCase[record.Deadline],
 			"SELECT case_number, body FROM deadlines WHERE case_number IN ? AND id IN ?",
 			db.Padded(numbers), db.Padded(slices.Compact(slices.Sorted(slices.Values(clocks)))))
 		if err := each.IgnoreBadItems(err); err != nil {

@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/projection"
 )
 
 // This file reads the forms, tasks and first events of several cases at once, for exports. The number of queries does
@@ -21,8 +22,8 @@ import (
 // CurrentForms returns what CaseForm returns for each of some cases, by case number.
 func (r *Reader) CurrentForms(ctx context.Context, numbers []string) (map[string]json.RawMessage, error) {
 	tx := r.db.Read(ctx)
-	q := WithBodies(db.Fresh(tx).Table(CasesTable).Where("number IN ?", numbers))
-	list, err := ListOfCases[formChanges](q, "the cases")
+	q := projection.WithBodies(db.Fresh(tx).Table(projection.CasesTable).Where("number IN ?", numbers))
+	list, err := projection.ListOfCases[formChanges](q, "the cases")
 	if err != nil {
 		return nil, err
 	}
@@ -67,7 +68,9 @@ type formChanges struct {
 	Amended []int64
 }
 
-func formChangesOf(c CaseDoc) formChanges { return formChanges{Number: c.Number, Amended: c.Amended} }
+func formChangesOf(c projection.CaseDoc) formChanges {
+	return formChanges{Number: c.Number, Amended: c.Amended}
+}
 
 // readStoredForms returns the form of each case's last change, or else of its filing, by case number. Private fields
 // stay encrypted.

@@ -9,6 +9,7 @@ import (
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/projection"
 )
 
 // copyReadRow records that a copy (抄送, a case sent to somebody for information) was read after its case had closed.
@@ -65,7 +66,7 @@ func (s *Store) MarkCopyRead(ctx context.Context, c record.Command) (stored reco
 // open case and a copy that was read before.
 func markRead(out *db.Script, c record.Command) error {
 	tx := out.TX
-	kase, err := db.One[CaseRow](tx.Where("number = ?", c.Case), "the case",
+	kase, err := db.One[projection.CaseRow](tx.Where("number = ?", c.Case), "the case",
 		db.NotFound(CodeCase, "未找到编号为 %.40s 的办件", c.Case))
 	if err != nil {
 		return err
@@ -74,7 +75,7 @@ func markRead(out *db.Script, c record.Command) error {
 		return db.Conflict(CodeCaseOpen, "办件 %s 尚未办结，阅读情况将由流程记入办理记录", c.Case)
 	}
 
-	copied, err := db.One[CopyRow](tx.Where("case_number = ? AND id = ?", c.Case, c.Task), "the copy",
+	copied, err := db.One[projection.CopyRow](tx.Where("case_number = ? AND id = ?", c.Case, c.Task), "the copy",
 		db.NotFound(CodeCopy, "未找到该抄送"))
 	if err != nil {
 		return err
@@ -92,13 +93,13 @@ func markRead(out *db.Script, c record.Command) error {
 		return err
 	}
 
-	holder := CountKey{
+	holder := projection.CountKey{
 		HolderUnit: copied.HolderUnit,
 		HolderRole: copied.HolderRole,
 		HolderUser: copied.HolderUser,
 		Kind:       procedure.Kind(kase.Kind),
 	}
-	return CountDeltas{holder: -1}.Write(out)
+	return projection.CountDeltas{holder: -1}.Write(out)
 }
 
 // applyLaterReads clears the unread flag of the copies that were read after their cases had closed. of selects

@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/projection"
 	"gongzhi/internal/store/visibility"
 )
 
@@ -26,7 +27,7 @@ func (r *Reader) Counts(ctx context.Context, s record.Scope, today string) (reco
 		return c, err
 	}
 
-	own := db.UnionOfRows("id, day, card", TasksTable, mine)
+	own := db.UnionOfRows("id, day, card", projection.TasksTable, mine)
 	suspended := "SELECT id FROM tasks" + r.db.IndexedBy("tasks_open_case") +
 		" WHERE open = TRUE AND case_number IN (" + r.suspendedCases() + ")"
 	todo := db.Where("(SELECT day, card, id IN ("+suspended+") AS suspended FROM "+own.SQL()+") AS todo", own.Args()...)
@@ -34,15 +35,15 @@ func (r *Reader) Counts(ctx context.Context, s record.Scope, today string) (reco
 		db.Where("count(*), count(CASE WHEN day = ? AND NOT suspended THEN 1 END)", today),
 		db.Where("count(CASE WHEN card = 'yellow' AND NOT suspended THEN 1 END)"),
 		db.Where("count(CASE WHEN card = 'red' AND NOT suspended THEN 1 END)"),
-		count(db.UnionOfRows("id", TasksTable, []db.Condition{overdueCondition(s)})),
+		count(db.UnionOfRows("id", projection.TasksTable, []db.Condition{overdueCondition(s)})),
 		count(db.UnionOfRows(
 			"number",
-			CasesTable,
-			visibility.OwnerConditions(visibility.FilersOf(s), CasesTable, db.Where("open = TRUE"),
-				visibility.To(s, CasesTable, "number")),
+			projection.CasesTable,
+			visibility.OwnerConditions(visibility.FilersOf(s), projection.CasesTable, db.Where("open = TRUE"),
+				visibility.To(s, projection.CasesTable, "number")),
 		)),
-		storedCount(visibility.ActorsOf(s), TasksTable, db.Where("state = 'done'")),
-		storedCount(visibility.HoldersOf(s, visibility.AnyRole), CopiesTable, db.Where("unread = TRUE")),
+		storedCount(visibility.ActorsOf(s), projection.TasksTable, db.Where("state = 'done'")),
+		storedCount(visibility.HoldersOf(s, visibility.AnyRole), projection.CopiesTable, db.Where("unread = TRUE")),
 	})
 
 	err = r.db.Read(ctx).Raw("SELECT "+columns.SQL()+" FROM "+todo.SQL(), append(columns.Args(), todo.Args()...)...).
@@ -53,7 +54,7 @@ func (r *Reader) Counts(ctx context.Context, s record.Scope, today string) (reco
 
 // CountLateOfOthers counts the late cases that Tasks lists in BoxOverdue with TaskFilter.Others.
 func (r *Reader) CountLateOfOthers(ctx context.Context, s record.Scope, now time.Time) (int, error) {
-	q, err := r.limitToOverdue(ctx, r.db.Read(ctx).Model(&TaskRow{}), s, record.TaskFilter{Others: true, Now: now})
+	q, err := r.limitToOverdue(ctx, r.db.Read(ctx).Model(&projection.TaskRow{}), s, record.TaskFilter{Others: true, Now: now})
 	if err != nil {
 		return 0, err
 	}
@@ -78,8 +79,8 @@ func (r *Reader) CountOptionalTasks(ctx context.Context, s record.Scope) (int, e
 	if err != nil {
 		return 0, err
 	}
-	todo := db.UnionOfRows("id", TasksTable, mine)
-	q := r.db.Read(ctx).Model(&TaskRow{}).Where("id IN (SELECT id FROM "+todo.SQL()+")", todo.Args()...)
+	todo := db.UnionOfRows("id", projection.TasksTable, mine)
+	q := r.db.Read(ctx).Model(&projection.TaskRow{}).Where("id IN (SELECT id FROM "+todo.SQL()+")", todo.Args()...)
 
 	tasks, err := db.Bodies[record.Task](q.Where("? IN ?", r.db.BodyMember("stage"), stages),
 		"the tasks that may be optional")
@@ -109,7 +110,7 @@ func storedCount(owners []visibility.Owner, table string, counted db.Condition) 
 		all = append(all, visibility.Owner{Match: o.Match, Grant: record.Grant{Kinds: o.Grant.Kinds}})
 	}
 
-	c := visibility.AnyOwner(all, CountsTable, db.Where("n <> 0"))
+	c := visibility.AnyOwner(all, projection.CountsTable, db.Where("n <> 0"))
 	sum := db.Where("(SELECT CAST(coalesce(sum(n), 0) AS BIGINT) FROM desk_counts WHERE "+c.SQL()+")", c.Args()...)
 	if len(kept) == 0 {
 		return sum

@@ -13,13 +13,14 @@ import (
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/projection"
 )
 
 // This file decodes the bodies of projections, so that a damaged row names its case and hides no other row of a list.
 // It also checks whether a case can be read, and keeps the suspects: see package damage.
 
 // decodeListedTasks decodes the tasks of a list. A damaged one has only what its columns say.
-func (r *Reader) decodeListedTasks(ctx context.Context, rows []TaskRow) []record.Task {
+func (r *Reader) decodeListedTasks(ctx context.Context, rows []projection.TaskRow) []record.Task {
 	list := make([]record.Task, 0, len(rows))
 	for _, row := range rows {
 		task, err := r.decodeTaskRow(row)
@@ -47,7 +48,7 @@ func (r *Reader) decodeListedTasks(ctx context.Context, rows []TaskRow) []record
 // Lasting damage comes first. It returns nil for a case that has no row.
 func (r *Reader) CheckCase(ctx context.Context, number string) error {
 	tx := r.db.Read(ctx)
-	row, found, err := db.Optional[CaseRow](db.Fresh(tx).Where("number = ?", number), "the case")
+	row, found, err := db.Optional[projection.CaseRow](db.Fresh(tx).Where("number = ?", number), "the case")
 	if !found {
 		return err
 	}
@@ -55,16 +56,16 @@ func (r *Reader) CheckCase(ctx context.Context, number string) error {
 		return err
 	}
 
-	_, err = DecodeOfCase[CaseDoc](number, row.Body)
+	_, err = projection.DecodeOfCase[projection.CaseDoc](number, row.Body)
 	return cmp.Or(
 		err,
-		checkBodies[record.Task](tx, TasksTable, number),
-		checkBodies[record.Stage](tx, StagesTable, number),
-		checkBodies[record.Wait](tx, WaitsTable, number),
-		checkBodies[record.Deadline](tx, DeadlinesTable, number),
-		checkBodies[record.Copy](tx, CopiesTable, number),
-		checkBodies[record.Notice](tx, NoticeRow{}.TableName(), number),
-		checkBodies[[]StoredCell](tx, EntriesTable, number),
+		checkBodies[record.Task](tx, projection.TasksTable, number),
+		checkBodies[record.Stage](tx, projection.StagesTable, number),
+		checkBodies[record.Wait](tx, projection.WaitsTable, number),
+		checkBodies[record.Deadline](tx, projection.DeadlinesTable, number),
+		checkBodies[record.Copy](tx, projection.CopiesTable, number),
+		checkBodies[record.Notice](tx, projection.NoticeRow{}.TableName(), number),
+		checkBodies[[]projection.StoredCell](tx, projection.EntriesTable, number),
 	)
 }
 
@@ -109,7 +110,7 @@ func (r *Reader) checkRecord(ctx context.Context, number string) error {
 
 func checkBodies[V any](tx *gorm.DB, table, number string) error {
 	q := db.Fresh(tx).Table("?", clause.Table{Name: table}).Select("case_number, body").Where("case_number = ?", number)
-	_, err := ListOfCases[V](q, table)
+	_, err := projection.ListOfCases[V](q, table)
 	return err
 }
 
@@ -161,7 +162,7 @@ func (r *Reader) Suspects(ctx context.Context) ([]string, error) {
 
 // CasesAfter returns the first numbers of cases that sort after a number.
 func (r *Reader) CasesAfter(ctx context.Context, after string, limit int) ([]string, error) {
-	q := r.db.Read(ctx).Table(CasesTable).Where("number > ?", after).Order("number").Limit(limit)
+	q := r.db.Read(ctx).Table(projection.CasesTable).Where("number > ?", after).Order("number").Limit(limit)
 	return db.Column[string](q, "number", "the numbers of cases")
 }
 

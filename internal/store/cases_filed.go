@@ -12,6 +12,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
 	"gongzhi/internal/store/jsonlike"
+	"gongzhi/internal/store/projection"
 )
 
 // This file implements the case lists of procedure.Cases. Each list combines the stored cases with the new cases and
@@ -170,7 +171,7 @@ func (r *Reader) listProjected(ctx context.Context, which db.Condition) ([]proce
 		}
 
 		// of a caseDoc, which takes much longer to decode
-		c, err := DecodeOfCase[struct{ Amended []int64 }](row.Number, row.Body)
+		c, err := projection.DecodeOfCase[struct{ Amended []int64 }](row.Number, row.Body)
 		_, isPast := procedure.PastOf(ctx, row.Number)
 		isWhole := row.Form != "" && !isBrokenJSON(filed.Form)
 		isAsFiled := isWhole && len(c.Amended) == 0 && !hasEncryptedFields(filed.Form) && !isPast

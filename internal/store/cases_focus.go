@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/projection"
 )
 
 // This file has the SQL conditions of the preset case filters (record.Focus), such as "late" or "stuck". They judge
@@ -96,7 +97,7 @@ func (r *Reader) periodConditions(f record.CaseFilter) (list []db.Condition) {
 		list = append(list, within("cases.started_at", f.Started))
 	}
 	if !f.Closed.IsZero() {
-		list = append(list, endedWithin(CasesTable, f.Closed))
+		list = append(list, endedWithin(projection.CasesTable, f.Closed))
 	}
 	if !f.Due.IsZero() {
 		isDue := hasWork(r.comingWork(boundsOf(f.Due)), nil, record.CaseFilter{})
@@ -105,7 +106,7 @@ func (r *Reader) periodConditions(f record.CaseFilter) (list []db.Condition) {
 	return list
 }
 
-func suspendedCondition() db.Condition { return db.Where(SuspendedCase) }
+func suspendedCondition() db.Condition { return db.Where(projection.SuspendedCase) }
 
 // inIncident returns the SQL condition that a case is affected by a live incident of one of the kinds.
 func inIncident(kinds []ops.Kind) db.Condition {
@@ -121,7 +122,7 @@ func concerningUnit(unit string) db.Condition {
 	if unit == "" {
 		return db.Where("1 = 1")
 	}
-	area := InAreaOf(unit)
+	area := projection.InAreaOf(unit)
 	return db.Exists(db.Where("case_areas WHERE "+area.SQL()+" AND case_number = cases.number", area.Args()...))
 }
 

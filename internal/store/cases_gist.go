@@ -12,6 +12,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/projection"
 )
 
 // This file reads the gist of a case: a short summary (who asks, when and for how much) that lists and messages add to
@@ -44,7 +45,7 @@ func (r *Reader) readGists(tx *gorm.DB, kinds map[string]procedure.Kind) (map[st
 	if len(numbers) == 0 {
 		return nil, nil
 	}
-	list, err := ListOfCases[CaseDoc](WithBodies(db.Fresh(tx).Table(CasesTable).Where("number IN ?", numbers)), "cases")
+	list, err := projection.ListOfCases[projection.CaseDoc](projection.WithBodies(db.Fresh(tx).Table(projection.CasesTable).Where("number IN ?", numbers)), "cases")
 	if err := each.IgnoreBadItems(err); err != nil { // a damaged case has no gist
 		return nil, err
 	}
@@ -70,7 +71,7 @@ func (r *Reader) readGists(tx *gorm.DB, kinds map[string]procedure.Kind) (map[st
 
 // addGist adds the gist of the case c to those of its messages that show one. events have caused them, and may
 // not be stored yet.
-func (o *outbox) addGist(messages []notify.Message, c CaseDoc, events []procedure.Event) error {
+func (o *outbox) addGist(messages []notify.Message, c projection.CaseDoc, events []procedure.Event) error {
 	if o.reader.isBuiltIn(c.Kind) || !slices.ContainsFunc(messages, notify.Message.ShowsGist) {
 		return nil
 	}

@@ -12,6 +12,7 @@ import (
 	"gongzhi/internal/procedure/flow"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/projection"
 )
 
 // This file says which unit answers for a case that is late, due soon or stuck. A unit answers for the open tasks that
@@ -61,7 +62,7 @@ func isHeldBy(s record.Scope, by record.HeldBy, unit, number, area string) db.Co
 // suspendedCases returns a query for the numbers of the suspended cases, in the column case_number.
 func (r *Reader) suspendedCases() string {
 	return "SELECT number AS case_number FROM cases" + r.db.IndexedBy("cases_suspended") +
-		" WHERE cases.open = TRUE AND " + SuspendedCase
+		" WHERE cases.open = TRUE AND " + projection.SuspendedCase
 }
 
 // isRunning is the condition that the case in a column is not suspended. Nobody can act on a suspended case, so its
@@ -82,9 +83,9 @@ func (r *Reader) heldWork(now time.Time, focuses ...record.Focus) db.Condition {
 		case record.FocusSoon:
 			parts = append(parts, r.comingWork(soonBounds(now)))
 		case record.FocusAwaited:
-			parts = append(parts, awaitedWork(focus, CasesTable))
+			parts = append(parts, awaitedWork(focus, projection.CasesTable))
 		case record.FocusSuspended:
-			suspended := CasesTable + r.db.IndexedBy("cases_suspended")
+			suspended := projection.CasesTable + r.db.IndexedBy("cases_suspended")
 			parts = append(parts, awaitedWork(focus, suspended).And(suspendedCondition()))
 		case record.FocusStuck:
 			parts = append(parts, r.heldWork(now, record.StuckCauses()...))
@@ -203,7 +204,7 @@ func (r *Reader) chosenByFocus(s record.Scope, f record.CaseFilter) (c db.Condit
 	}
 	if f.OnTime != nil {
 		untimely := hasWork(untimelyWork(f.Closed), s, f)
-		c = c.And(endedWithin(CasesTable, f.Closed))
+		c = c.And(endedWithin(projection.CasesTable, f.Closed))
 		if *f.OnTime {
 			untimely = db.Where("NOT "+untimely.SQL(), untimely.Args()...)
 		}
@@ -280,7 +281,7 @@ func (r *Reader) readOwnShares(
 		r.db.Read(ctx),
 		scan,
 		"SELECT id, case_number, CASE WHEN "+own.SQL()+" THEN 1 ELSE 0 END, CASE WHEN "+
-			late.SQL()+" THEN 1 ELSE 0 END FROM tasks WHERE case_number IN ? AND "+StillOpen+
+			late.SQL()+" THEN 1 ELSE 0 END FROM tasks WHERE case_number IN ? AND "+projection.StillOpen+
 			" AND superseded = FALSE ORDER BY 4 DESC, due, opened_seq",
 		slices.Concat(own.Args(), late.Args(), []any{numbers}),
 	)

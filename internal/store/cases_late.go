@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
 	"gongzhi/internal/store/jsonlike"
+	"gongzhi/internal/store/projection"
 	"gongzhi/internal/store/visibility"
 )
 
@@ -64,7 +65,7 @@ func (r *Reader) lateSpans(first calendar.Date, now time.Time) db.Condition {
 		received := "p.opened * " + dayMicros + " - " + zoneMicros
 		return db.Where("SELECT p.case_number, p.unit, CASE WHEN "+due+" < "+received+" THEN "+received+" ELSE "+due+
 			" END, p.closed FROM spells AS p CROSS JOIN tasks AS t WHERE t.id = "+id+
-			" AND p.late AND p.closed > ? AND p.closed < ?", DayNumber(first), db.Never)
+			" AND p.late AND p.closed > ? AND p.closed < ?", projection.DayNumber(first), db.Never)
 	}
 
 	since := "coalesce(" + r.lateSince(r.taskDue()) + ", 0)"
@@ -91,7 +92,7 @@ func untimelyWork(closed record.Days) db.Condition {
 	ended := endedWithin("ended", closed)
 	return db.UnionAll(
 		db.Where(`SELECT p.case_number, p.unit FROM cases AS ended CROSS JOIN spells AS p
-			WHERE p.case_number = ended.number AND (p.late OR p.card = ?)`, BackfilledCard).And(ended),
+			WHERE p.case_number = ended.number AND (p.late OR p.card = ?)`, projection.BackfilledCard).And(ended),
 		db.Where(`SELECT ended.number, ended.unit FROM cases AS ended WHERE ended.body LIKE `+jsonlike.CaseWasLate+`
 			AND NOT EXISTS (SELECT 1 FROM spells AS p WHERE p.case_number = ended.number AND p.late)`).And(ended),
 	)
@@ -103,7 +104,7 @@ func ownRows(columns string, work db.Condition, s record.Scope, area string) db.
 	return db.Where("SELECT "+columns+" FROM ("+work.SQL()+") AS work CROSS JOIN cases"+
 		" WHERE cases.number = work.case_number", work.Args()...).
 		And(isOwnWork(s, "work.unit", "work.case_number", area)).
-		And(visibility.To(s, CasesTable, "number"))
+		And(visibility.To(s, projection.CasesTable, "number"))
 }
 
 // LateWork returns the tasks that make cases late, of the units that a scope oversees, the longest overdue first.
@@ -132,7 +133,7 @@ func (r *Reader) LateSpans(
 		err = rows.Scan(&span.Case, &since, &until)
 		span.Days.From = calendar.DateOf(db.Moment(since))
 		if until != db.Never {
-			span.Days.To = Epoch.AddDays(int(until) - 1)
+			span.Days.To = projection.Epoch.AddDays(int(until) - 1)
 		}
 		return span, err
 	}

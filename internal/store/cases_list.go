@@ -15,6 +15,8 @@ import (
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/projection"
+	"gongzhi/internal/store/unittable"
 	"gongzhi/internal/store/visibility"
 )
 
@@ -22,7 +24,7 @@ import (
 type caseOrder struct {
 	db.Order[int64]
 	column   string
-	key      func(CaseRow) int64
+	key      func(projection.CaseRow) int64
 	keyOrder db.Order[int64] // the same order of the columns sort_key and candidate
 }
 
@@ -30,19 +32,19 @@ var caseOrders = map[string]caseOrder{
 	"due": {
 		Order:    db.Ascending("cases.due", "next_due", "number"),
 		column:   "next_due",
-		key:      func(c CaseRow) int64 { return c.NextDue },
+		key:      func(c projection.CaseRow) int64 { return c.NextDue },
 		keyOrder: db.Ascending("", "sort_key", "candidate"),
 	},
 	"started": {
 		Order:    db.Descending("cases.started", "started_at", "number"),
 		column:   "started_at",
-		key:      func(c CaseRow) int64 { return c.StartedAt },
+		key:      func(c projection.CaseRow) int64 { return c.StartedAt },
 		keyOrder: db.Descending("", "sort_key", "candidate"),
 	},
 	"changed": {
 		Order:    db.Descending("cases.changed", "changed_at", "number"),
 		column:   "changed_at",
-		key:      func(c CaseRow) int64 { return c.ChangedAt },
+		key:      func(c projection.CaseRow) int64 { return c.ChangedAt },
 		keyOrder: db.Descending("", "sort_key", "candidate"),
 	},
 }
@@ -68,11 +70,11 @@ func (r *Reader) Cases(ctx context.Context, s record.Scope, f record.CaseFilter)
 		return page, err
 	}
 
-	c := visibility.To(s, CasesTable, "number").And(chosen)
-	var rows []CaseRow
+	c := visibility.To(s, projection.CasesTable, "number").And(chosen)
+	var rows []projection.CaseRow
 	err = r.db.ReadWithCustomPlan(ctx, func(tx *gorm.DB) error {
 		keys, err := o.After(
-			db.Fresh(tx).Table(CasesTable).Select("number AS candidate, ? AS sort_key", clause.Column{Name: o.column}),
+			db.Fresh(tx).Table(projection.CasesTable).Select("number AS candidate, ? AS sort_key", clause.Column{Name: o.column}),
 			f.After,
 		)
 		if err != nil {
@@ -88,7 +90,7 @@ func (r *Reader) Cases(ctx context.Context, s record.Scope, f record.CaseFilter)
 		return page, err
 	}
 
-	rows, page.Next = db.Cut(o.Order, rows, limit, func(c CaseRow) (int64, string) { return o.key(c), c.Number })
+	rows, page.Next = db.Cut(o.Order, rows, limit, func(c projection.CaseRow) (int64, string) { return o.key(c), c.Number })
 	page.Items, err = r.decodeCases(ctx, rows)
 	return page, err
 }
@@ -100,8 +102,8 @@ func (r *Reader) casesMatching(tx *gorm.DB, s record.Scope, f record.CaseFilter)
 	if !ok {
 		return nil, db.Invalid(CodeFilter, "筛选条件 %.40q 无效", f.Focus)
 	}
-	c := visibility.To(s, CasesTable, "number").And(chosen)
-	return r.filterCases(db.Fresh(tx).Table(CasesTable).Where(c.SQL(), c.Args()...), s, f).Session(&gorm.Session{}), nil
+	c := visibility.To(s, projection.CasesTable, "number").And(chosen)
+	return r.filterCases(db.Fresh(tx).Table(projection.CasesTable).Where(c.SQL(), c.Args()...), s, f).Session(&gorm.Session{}), nil
 }
 
 // findFirstCases returns the first n cases that the query matching accepts, in the order of keys, a sorted query
@@ -111,10 +113,10 @@ func (r *Reader) casesMatching(tx *gorm.DB, s record.Scope, f record.CaseFilter)
 // compared with the next window.
 func (r *Reader) findFirstCases(
 	matching, keys *gorm.DB, n int, candidates func() ([]db.Condition, error),
-) ([]CaseRow, error) {
+) ([]projection.CaseRow, error) {
 	matching, keys = matching.Limit(n).Session(&gorm.Session{}), keys.Session(&gorm.Session{})
-	walk := func(keys *gorm.DB, window int) (rows []CaseRow, err error) {
-		result := r.db.JoinByLookup(matching, db.Where("?", keys.Limit(window)), "candidate", CasesTable, "number").
+	walk := func(keys *gorm.DB, window int) (rows []projection.CaseRow, err error) {
+		result := r.db.JoinByLookup(matching, db.Where("?", keys.Limit(window)), "candidate", projection.CasesTable, "number").
 			Find(&rows)
 		return rows, db.ErrorOf(result, "read cases")
 	}
@@ -138,7 +140,7 @@ func (r *Reader) findFirstCases(
 			return nil, err
 		}
 		if found {
-			return walk(r.db.JoinByLookup(keys, set, "case_number", CasesTable, "number"), math.MaxInt32)
+			return walk(r.db.JoinByLookup(keys, set, "case_number", projection.CasesTable, "number"), math.MaxInt32)
 		}
 		if _, found, err = intersectSmall(matching, []db.Condition{db.Where("?", keys)}, window); err != nil {
 			return nil, err
@@ -184,7 +186,7 @@ func (r *Reader) candidateSets(tx *gorm.DB, s record.Scope, f record.CaseFilter)
 		sets = append(sets, set)
 	}
 	if f.Area != "" && !f.IsJudgedByHolder() { // a unit can owe a duty in a case that it never held
-		area := InAreaOf(f.Area)
+		area := projection.InAreaOf(f.Area)
 		sets = append(sets, db.Where("SELECT case_number FROM case_areas WHERE "+area.SQL(), area.Args()...))
 	}
 
@@ -209,13 +211,13 @@ func (r *Reader) candidateSets(tx *gorm.DB, s record.Scope, f record.CaseFilter)
 		add(db.Where("state = ?", string(f.State)))
 	}
 	if f.Altered.How != "" {
-		sets = append(sets, AlteredCases(f.Altered))
+		sets = append(sets, projection.AlteredCases(f.Altered))
 	}
 	if f.Mine {
-		add(visibility.AnyOwner(visibility.FilersOf(s), CasesTable))
+		add(visibility.AnyOwner(visibility.FilersOf(s), projection.CasesTable))
 	}
 	if f.Unit != "" {
-		add(db.Where("unit IN (?)", UnitsBelow(tx, f.Unit)))
+		add(db.Where("unit IN (?)", unittable.UnitsBelow(tx, f.Unit)))
 	}
 
 	texts := record.SearchWords(f.Text)
@@ -243,7 +245,7 @@ func (r *Reader) casesOfKinds(kinds []procedure.Kind, closed db.Condition) db.Co
 // closedCasesTable returns the table expression for a query of the closed cases of some procedures. It names the index
 // for SQLite, which would otherwise read all closed cases when given eight or more procedures.
 func (r *Reader) closedCasesTable() string {
-	return CasesTable + r.db.IndexedBy("cases_closed_kind")
+	return projection.CasesTable + r.db.IndexedBy("cases_closed_kind")
 }
 
 // filterCases adds the conditions of f to a query of cases, except those of chosenByFocus. It checks no
@@ -279,17 +281,17 @@ func (r *Reader) filterCases(q *gorm.DB, s record.Scope, f record.CaseFilter) *g
 		q = q.Where("card = ?", f.Card)
 	}
 	if f.Altered.How != "" {
-		altered := db.Exists(AlterationsMatching(f.Altered).And(db.Where("case_number = cases.number")))
+		altered := db.Exists(projection.AlterationsMatching(f.Altered).And(db.Where("case_number = cases.number")))
 		q = q.Where(altered.SQL(), altered.Args()...)
 	}
 	if f.Mine {
-		mine := visibility.AnyOwner(visibility.FilersOf(s), CasesTable)
+		mine := visibility.AnyOwner(visibility.FilersOf(s), projection.CasesTable)
 		q = q.Where(mine.SQL(), mine.Args()...)
 	}
 	if f.Unit != "" {
 		// The CASE expression keeps this condition a filter. If PostgreSQL planned it as a join, it would expect one
 		// unit and scan the cases once for each unit.
-		q = q.Where("CASE WHEN unit IN (?) THEN TRUE END", UnitsBelow(q, f.Unit))
+		q = q.Where("CASE WHEN unit IN (?) THEN TRUE END", unittable.UnitsBelow(q, f.Unit))
 	}
 
 	if f.Phrase != "" {

@@ -8,6 +8,7 @@ import (
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/projection"
 )
 
 // CaseTitles returns the titles of cases by number. Unknown and damaged cases are left out.
@@ -23,7 +24,7 @@ func (r *Reader) CaseTitles(ctx context.Context, numbers []string) (map[string]s
 // CountOpen counts the open cases.
 func (r *Reader) CountOpen(ctx context.Context) (int64, error) {
 	var n int64
-	result := r.db.Read(ctx).Model(&CaseRow{}).Where("open = ?", true).Count(&n)
+	result := r.db.Read(ctx).Model(&projection.CaseRow{}).Where("open = ?", true).Count(&n)
 	return n, db.ErrorOf(result, "count the open cases")
 }
 
@@ -67,7 +68,7 @@ func (r *Reader) CaseSizes(ctx context.Context, leastEvents int64) ([]record.Cas
 
 // CaseState returns the recorded state of a case, or "".
 func (r *Reader) CaseState(ctx context.Context, number string) (procedure.CaseState, error) {
-	states, err := db.Column[string](r.db.Read(ctx).Model(&CaseRow{}).Where("number = ?", number), "state",
+	states, err := db.Column[string](r.db.Read(ctx).Model(&projection.CaseRow{}).Where("number = ?", number), "state",
 		"the state of "+number)
 	if err != nil || len(states) == 0 {
 		return "", err

@@ -7,6 +7,7 @@ import (
 	"gongzhi/internal/platform/each"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/projection"
 	"gongzhi/internal/store/visibility"
 )
 
@@ -34,7 +35,7 @@ func (r *Reader) todoConditions(ctx context.Context, s record.Scope) ([]db.Condi
 }
 
 func openTaskConditions(g record.Grant) []db.Condition {
-	return visibility.OwnerConditions(visibility.HoldersOf(record.Scope{g}, visibility.IsWritingRole), TasksTable,
+	return visibility.OwnerConditions(visibility.HoldersOf(record.Scope{g}, visibility.IsWritingRole), projection.TasksTable,
 		db.Where("open = TRUE"))
 }
 
@@ -47,21 +48,21 @@ func (r *Reader) findRecusedTasks(ctx context.Context, g record.Grant) ([]string
 	}
 
 	isOwn := db.Where("open = TRUE AND initiator = ?", users[0])
-	filed := db.UnionOfRows("number", CasesTable,
-		visibility.OwnerConditions(visibility.FilersOf(record.Scope{g}), CasesTable, isOwn))
+	filed := db.UnionOfRows("number", projection.CasesTable,
+		visibility.OwnerConditions(visibility.FilersOf(record.Scope{g}), projection.CasesTable, isOwn))
 	held := db.Either(openTaskConditions(g))
 
 	// The CASE expression stops the query planner from using the indexes on the holder columns.
-	q := r.db.Read(ctx).Model(&TaskRow{}).Where("case_number IN (SELECT number FROM "+filed.SQL()+")", filed.Args()...).
+	q := r.db.Read(ctx).Model(&projection.TaskRow{}).Where("case_number IN (SELECT number FROM "+filed.SQL()+")", filed.Args()...).
 		Where("superseded = FALSE AND CASE WHEN "+held.SQL()+" THEN TRUE END", held.Args()...)
-	tasks, err := ListOfCases[record.Task](q.Select("case_number, body"), "the tasks in the user's own cases")
+	tasks, err := projection.ListOfCases[record.Task](q.Select("case_number, body"), "the tasks in the user's own cases")
 	if len(tasks) == 0 {
 		return nil, each.IgnoreBadItems(err)
 	}
 
 	numbers := db.Map(tasks, func(t record.Task) string { return t.Case })
-	q = r.db.Read(ctx).Table(CasesTable).Select("number AS case_number, body").Where("number IN ?", numbers)
-	cases, err := ListOfCases[CaseDoc](q, "the user's own cases")
+	q = r.db.Read(ctx).Table(projection.CasesTable).Select("number AS case_number, body").Where("number IN ?", numbers)
+	cases, err := projection.ListOfCases[projection.CaseDoc](q, "the user's own cases")
 	if err := each.IgnoreBadItems(err); err != nil {
 		return nil, err
 	}

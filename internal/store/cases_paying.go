@@ -14,6 +14,7 @@ import (
 	"gongzhi/internal/slicex"
 	"gongzhi/internal/store/db"
 	"gongzhi/internal/store/jsonlike"
+	"gongzhi/internal/store/projection"
 	"gongzhi/internal/store/visibility"
 )
 
@@ -40,9 +41,9 @@ func (r *Reader) PayingCases(ctx context.Context, s record.Scope, f payments.Fil
 		c = c.And(db.Where("kind IN ?", f.Kinds))
 	}
 
-	c = c.And(visibility.To(s, CasesTable, "number"))
-	q := r.db.Read(ctx).Table(CasesTable).Where(c.SQL(), c.Args()...).Order("number")
-	return ListOfCases[record.Case](q.Select("number AS case_number, body"), "the paying cases")
+	c = c.And(visibility.To(s, projection.CasesTable, "number"))
+	q := r.db.Read(ctx).Table(projection.CasesTable).Where(c.SQL(), c.Args()...).Order("number")
+	return projection.ListOfCases[record.Case](q.Select("number AS case_number, body"), "the paying cases")
 }
 
 // payingCaseSet returns a query for the cases with a paying task of f's units, whose payment may lie in f's period.
@@ -68,7 +69,7 @@ func (r *Reader) payingCaseSet(f payments.Filter) db.Condition {
 	}
 
 	// A correction can give it another day, or repeat it.
-	corrected := AlteredCases(record.AlterationFilter{How: record.AlteredByCorrection, From: f.From})
+	corrected := projection.AlteredCases(record.AlterationFilter{How: record.AlteredByCorrection, From: f.From})
 	return db.UnionAll(
 		tasks("tasks_paying", entered),
 		tasks("tasks_case", db.Where("case_number IN ("+corrected.SQL()+")", corrected.Args()...)),
@@ -79,16 +80,16 @@ func (r *Reader) payingCaseSet(f payments.Filter) db.Condition {
 // UnpaidCases returns the cases with a payment that the bank has returned, and that has not been made again. Damaged
 // cases are named as bad items.
 func (r *Reader) UnpaidCases(ctx context.Context) ([]record.Case, error) {
-	q := r.db.Read(ctx).Table(CasesTable).Where(isUnpaidCase)
-	return ListOfCases[record.Case](q.Select("number AS case_number, body"), "the unpaid cases")
+	q := r.db.Read(ctx).Table(projection.CasesTable).Where(isUnpaidCase)
+	return projection.ListOfCases[record.Case](q.Select("number AS case_number, body"), "the unpaid cases")
 }
 
 // returnedCasesBefore returns the ended cases of a district with a payment that was returned before a moment, and has
 // not been made again. It leaves out those that pay periodically: their state, such as 在保, says what the person is
 // entitled to, and a return does not change that.
 func (r *Reader) returnedCasesBefore(tx *gorm.DB, district string, moment int64) (numbers []string, _ error) {
-	q := db.Fresh(tx).Table(TasksTable).Where(isReturnedTask).Select("case_number, body")
-	tasks, err := ListOfCases[record.Task](q, "the returned payments")
+	q := db.Fresh(tx).Table(projection.TasksTable).Where(isReturnedTask).Select("case_number, body")
+	tasks, err := projection.ListOfCases[record.Task](q, "the returned payments")
 	if err := damage.Skip(tx.Statement.Context, err); err != nil || len(tasks) == 0 {
 		return nil, err
 	}
@@ -97,8 +98,8 @@ func (r *Reader) returnedCasesBefore(tx *gorm.DB, district string, moment int64)
 		func(t record.Task) (string, bool) { return t.Case, true },
 	)
 
-	q = db.Fresh(tx).Table(CasesTable).Where(isUnpaidCase)
-	cases, err := ListOfCases[CaseDoc](WithBodies(q), "the unpaid cases")
+	q = db.Fresh(tx).Table(projection.CasesTable).Where(isUnpaidCase)
+	cases, err := projection.ListOfCases[projection.CaseDoc](projection.WithBodies(q), "the unpaid cases")
 	if err := damage.Skip(tx.Statement.Context, err); err != nil {
 		return nil, err
 	}
@@ -121,7 +122,7 @@ func (r *Reader) returnedCasesBefore(tx *gorm.DB, district string, moment int64)
 // markUnpaidRows notes in a register's row that a payment of one of its cases has been returned.
 func markUnpaidRows(tx *gorm.DB, rows []record.RegisterRow) error {
 	var unpaid []string
-	if err := tx.Table(TasksTable).Where(isReturnedTask).Pluck("case_number", &unpaid).Error; err != nil {
+	if err := tx.Table(projection.TasksTable).Where(isReturnedTask).Pluck("case_number", &unpaid).Error; err != nil {
 		return fmt.Errorf("read the unpaid cases: %w", err)
 	}
 

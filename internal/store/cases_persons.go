@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/projection"
 )
 
 // casePersonRow records that a command's form contained an identity number. It is erased with the private
@@ -141,8 +142,8 @@ func (r *Reader) CasesOfPerson(
 
 // hasPaid reports whether an answer in a case says that money has been paid.
 func (r *Reader) hasPaid(ctx context.Context, number string) (bool, error) {
-	q := r.db.Read(ctx).Table(TasksTable).Select("case_number, body").Where("case_number = ?", number)
-	tasks, err := ListOfCases[record.Task](q, "the tasks of a person's case")
+	q := r.db.Read(ctx).Table(projection.TasksTable).Select("case_number, body").Where("case_number = ?", number)
+	tasks, err := projection.ListOfCases[record.Task](q, "the tasks of a person's case")
 	return slices.ContainsFunc(tasks, record.Task.Paid), err
 }
 

@@ -10,6 +10,8 @@ import (
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/projection"
+	"gongzhi/internal/store/unittable"
 )
 
 // A task records the name that its unit had when it was opened. While it is open, readers are shown the present name.
@@ -25,7 +27,7 @@ const holderNames = `CASE WHEN tasks.open THEN ` + holderName +
 	coalesce((SELECT former FROM units WHERE code = tasks.holder_unit), '')`
 
 // setNameAtClosing sets the unit name of a closed task's holder to the name that the unit had when the task closed.
-func setNameAtClosing(t *record.Task, unit UnitRow) error {
+func setNameAtClosing(t *record.Task, unit unittable.UnitRow) error {
 	if t.ClosedAt == nil || unit.Former == "" {
 		return nil
 	}
@@ -46,7 +48,7 @@ func withUnitName(h procedure.Holder, name string) procedure.Holder {
 // renameNextHolder replaces the unit name in c.NextWho, the title of the holder who acts next, by name if
 // that holder is h.
 func renameNextHolder(c *record.Case, h procedure.Holder, name string) {
-	if rest, is := strings.CutPrefix(c.NextWho, h.Title()); is && (rest == "" || rest == LateOnArrival) {
+	if rest, is := strings.CutPrefix(c.NextWho, h.Title()); is && (rest == "" || rest == projection.LateOnArrival) {
 		c.NextWho = withUnitName(h, name).Title() + rest
 	}
 }
@@ -66,7 +68,7 @@ func (r *Reader) showPresentHolderNames(ctx context.Context, tasks []record.Task
 	}
 	var rows []struct{ ID, Name string }
 
-	err := r.db.Read(ctx).Table(TasksTable).
+	err := r.db.Read(ctx).Table(projection.TasksTable).
 		Select("id, "+holderName+" AS name").
 		Where("id IN ?", slices.Collect(maps.Keys(open))).
 		Scan(&rows).Error
@@ -97,16 +99,16 @@ func (r *Reader) renameNextHolders(ctx context.Context, cases []record.Case) err
 	}
 
 	var changed []string
-	if err := r.db.Read(ctx).Model(&UnitRow{}).
+	if err := r.db.Read(ctx).Model(&unittable.UnitRow{}).
 		Where("former <> ''").
 		Pluck("code", &changed).Error; err != nil || len(changed) == 0 {
 		return err
 	}
 
 	var rows []struct{ CaseNumber, Holder, Name string }
-	err := r.db.Read(ctx).Table(TasksTable).
+	err := r.db.Read(ctx).Table(projection.TasksTable).
 		Select("case_number, ? AS holder, "+holderName+" AS name", r.db.BodyMember("holder")).
-		Where("case_number IN ? AND "+StillOpen+" AND "+holderName+" <> ''", numbers).
+		Where("case_number IN ? AND "+projection.StillOpen+" AND "+holderName+" <> ''", numbers).
 		Scan(&rows).Error
 	if err != nil {
 		return fmt.Errorf("read the renamed holders: %w", err)

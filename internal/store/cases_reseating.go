@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/slicex"
 	"gongzhi/internal/store/db"
 	"gongzhi/internal/store/jsonlike"
+	"gongzhi/internal/store/projection"
 )
 
 // This file implements cases.Reseating: it finds the cases whose open tasks may have to be reassigned, for example
@@ -95,7 +96,7 @@ func (r *Reader) OpenDesks(ctx context.Context, numbers []string) ([]record.Desk
 		if err := rows.Scan(&number, &body); err != nil {
 			return t, err
 		}
-		if t, err = DecodeOfCase[record.Task](number, body); err != nil {
+		if t, err = projection.DecodeOfCase[record.Task](number, body); err != nil {
 			delete(cases, number)
 		}
 		return t, err

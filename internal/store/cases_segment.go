@@ -14,6 +14,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
 	"gongzhi/internal/store/jsonlike"
+	"gongzhi/internal/store/projection"
 )
 
 // This file finds the segment of the stage bar that a case is in. The stored segment is the last one that an event has
@@ -91,7 +92,7 @@ func waitSegmentExpr(g *procedure.Graph) (_ clause.Expr, hasWaits bool) {
 	})
 
 	openTasks := db.Where("tasks WHERE tasks.case_number = cases.number AND tasks.open = TRUE")
-	isAwaited := db.Either(db.Map(awaitedStages, MentionsStage))
+	isAwaited := db.Either(db.Map(awaitedStages, projection.MentionsStage))
 	hasTask := db.Exists(db.JoinSQL(" AND ", []db.Condition{openTasks, isAwaited}))
 	return gorm.Expr(`(SELECT placed.segment FROM (
 			SELECT waits.seq, CASE ? END AS segment FROM waits
@@ -132,7 +133,7 @@ func (r *Reader) placeOpenCases(ctx context.Context, list []record.Case) error {
 	}
 
 	var rows []struct{ Number, Segment string }
-	result := r.db.Read(ctx).Table(CasesTable).
+	result := r.db.Read(ctx).Table(projection.CasesTable).
 		Select("number, ? AS segment", r.segmentExpr(kinds...)).
 		Where("number IN ?", numbers).
 		Scan(&rows)

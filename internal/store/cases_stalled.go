@@ -16,6 +16,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
 	"gongzhi/internal/store/jsonlike"
+	"gongzhi/internal/store/projection"
 )
 
 // This file has the queries of the detectors, the periodic checks that look for stuck cases. Each query is one
@@ -37,7 +38,7 @@ func (r *Reader) Circles(ctx context.Context, least int) ([]ops.Circle, error) {
 			return nil, err
 		}
 
-		c, err := DecodeOfCase[CaseDoc](number, body)
+		c, err := projection.DecodeOfCase[projection.CaseDoc](number, body)
 		if err != nil {
 			return nil, err
 		}
@@ -96,7 +97,7 @@ func (r *Reader) OpenDisplays(ctx context.Context) ([]ops.Shown, error) {
 			return s, err
 		}
 
-		d, err := DecodeOfCase[displayDoc](number, body)
+		d, err := projection.DecodeOfCase[displayDoc](number, body)
 		s.Notice = record.Notice{
 			ID:    d.ID,
 			Case:  number,
@@ -135,19 +136,19 @@ func (r *Reader) Begun(ctx context.Context, kind procedure.Kind, names []string)
 		}
 
 		if stage, found := strings.CutSuffix(b.Name, "/1"); found {
-			s, err := DecodeOfCase[record.Stage](b.Case, body)
+			s, err := projection.DecodeOfCase[record.Stage](b.Case, body)
 			b.Name = stage
 			b.Title = s.Title
 			b.Since = s.Entered
 			return b, err
 		}
 
-		d, err := DecodeOfCase[record.Deadline](b.Case, body)
+		d, err := projection.DecodeOfCase[record.Deadline](b.Case, body)
 		b.Title, b.Since = d.Title, d.Deadline.Anchor
 		return b, err
 	}
 
-	first := db.Map(names, func(name string) string { return StageKey(name, 1) })
+	first := db.Map(names, func(name string) string { return projection.StageKey(name, 1) })
 	const of = ` AS begun JOIN cases ON cases.number = begun.case_number LEFT JOIN units ON units.code = cases.unit
 		WHERE cases.open = TRUE AND cases.kind = ? AND begun.id IN ?`
 	const columns = `SELECT cases.number, begun.id, begun.body, cases.unit, coalesce(units.name, cases.unit) FROM `
@@ -158,7 +159,7 @@ func (r *Reader) Begun(ctx context.Context, kind procedure.Kind, names []string)
 // FailedChildTasks returns the open tasks that ask what to do about a failed child case, sorted by id. It implements
 // ops.FailedChildren.
 func (r *Reader) FailedChildTasks(ctx context.Context) ([]record.Task, error) {
-	tasks, err := db.Gather(r.db.Read(ctx), "tasks of failed children", ScanOfCase[record.Task],
+	tasks, err := db.Gather(r.db.Read(ctx), "tasks of failed children", projection.ScanOfCase[record.Task],
 		`SELECT case_number, body FROM tasks`+
 			r.db.IndexedBy("tasks_failed_child")+` WHERE open = TRUE AND body LIKE `+jsonlike.TaskOfFailedChild)
 	tasks = slices.DeleteFunc(tasks, func(t record.Task) bool {

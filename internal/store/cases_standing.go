@@ -9,6 +9,7 @@ import (
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/projection"
 	"gongzhi/internal/store/visibility"
 )
 
@@ -28,7 +29,7 @@ func (r *Reader) Standings(
 	ownRed = db.Where(r.isRunning("cases.number")).And(ownRed)
 
 	var all []record.Standing
-	result := visibility.LimitToScope(r.db.Read(ctx).Table(CasesTable), s, CasesTable, "number").
+	result := visibility.LimitToScope(r.db.Read(ctx).Table(projection.CasesTable), s, projection.CasesTable, "number").
 		Where("open = ? AND kind = ?", true, string(kind)).
 		Select("? AS segment, count(*) AS cases, count(CASE WHEN card = 'yellow' THEN 1 END) AS yellow, count(CASE WHEN card = 'red' THEN 1 END) AS red, count(CASE WHEN ? THEN 1 END) AS own_red",
 			r.segmentExpr(kind), gorm.Expr(ownRed.SQL(), ownRed.Args()...)).
@@ -43,7 +44,7 @@ func (r *Reader) Positions(
 	ctx context.Context, s record.Scope, kind procedure.Kind, now time.Time,
 ) ([]record.Position, error) {
 	open := func() *gorm.DB {
-		return visibility.LimitToScope(r.db.Read(ctx).Table(CasesTable), s, CasesTable, "number").
+		return visibility.LimitToScope(r.db.Read(ctx).Table(projection.CasesTable), s, projection.CasesTable, "number").
 			Where("open = ? AND kind = ?", true, string(kind)).Select("number")
 	}
 	var tasks, waits []record.Position

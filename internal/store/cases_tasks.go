@@ -14,24 +14,26 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/projection"
+	"gongzhi/internal/store/unittable"
 	"gongzhi/internal/store/visibility"
 )
 
 // Task returns a task of a case that the scope sees. It returns CodeTask both for an invisible and for an unknown one.
 func (r *Reader) Task(ctx context.Context, s record.Scope, id string) (record.Task, error) {
-	c := visibility.To(s, TasksTable, "case_number")
+	c := visibility.To(s, projection.TasksTable, "case_number")
 	return db.Get(r.db.Read(ctx).Where("id = ?", id).Where(c.SQL(), c.Args()...), "the task",
 		db.NotFound(CodeTask, "未找到该待办，或您无权查看"), r.decodeTaskRow)
 }
 
 // decodeTask decodes a task and fills in the present name of its procedure.
 func (r *Reader) decodeTask(number, body string) (record.Task, error) {
-	t, err := DecodeOfCase[record.Task](number, body)
+	t, err := projection.DecodeOfCase[record.Task](number, body)
 	t.KindName = r.KindName(t.Kind)
 	return t, err
 }
 
-func (r *Reader) decodeTaskRow(row TaskRow) (record.Task, error) {
+func (r *Reader) decodeTaskRow(row projection.TaskRow) (record.Task, error) {
 	return r.decodeTask(row.CaseNumber, row.Body)
 }
 
@@ -45,16 +47,16 @@ func (r *Reader) CaseTasks(ctx context.Context, number string) ([]record.Task, e
 var taskOrders = map[record.TaskBox]taskOrder{
 	record.BoxTodo:    {db.Ascending("tasks.todo", "due", "id"), dueSortKey},
 	record.BoxOverdue: {db.Ascending("tasks.overdue", "due", "id"), dueSortKey},
-	record.BoxDone:    {db.Descending("tasks.done", "closed_at", "id"), func(t TaskRow) int64 { return t.ClosedAt }},
+	record.BoxDone:    {db.Descending("tasks.done", "closed_at", "id"), func(t projection.TaskRow) int64 { return t.ClosedAt }},
 	"":                {db.Ascending("tasks", "due", "id"), dueSortKey},
 }
 
 type taskOrder struct {
 	db.Order[int64]
-	key func(TaskRow) int64
+	key func(projection.TaskRow) int64
 }
 
-func dueSortKey(t TaskRow) int64 { return t.Due }
+func dueSortKey(t projection.TaskRow) int64 { return t.Due }
 
 // taskOrderOf returns the sort order that f asks for; answered tasks ignore f.Sort. It refuses an
 // unknown f.Box or f.Sort.
@@ -68,7 +70,7 @@ func taskOrderOf(f record.TaskFilter) (taskOrder, error) {
 	case f.Sort == "opened":
 		return taskOrder{
 			db.Descending("tasks."+string(f.Box)+".opened", "opened_at", "id"),
-			func(t TaskRow) int64 { return t.OpenedAt },
+			func(t projection.TaskRow) int64 { return t.OpenedAt },
 		}, nil
 	}
 	return o, db.Invalid(CodeFilter, "排序方式 %.40q 无效：应为 due 或 opened", f.Sort)
@@ -84,7 +86,7 @@ func (r *Reader) Tasks(ctx context.Context, s record.Scope, f record.TaskFilter)
 		return page, err
 	}
 
-	q, err := filterTasks(r.db.Read(ctx).Model(&TaskRow{}), f)
+	q, err := filterTasks(r.db.Read(ctx).Model(&projection.TaskRow{}), f)
 	if err != nil {
 		return page, err
 	}
@@ -111,18 +113,18 @@ func (r *Reader) Tasks(ctx context.Context, s record.Scope, f record.TaskFilter)
 	case record.BoxOverdue:
 		q, err = r.limitToOverdue(ctx, q, s, f)
 	default:
-		q = visibility.LimitToScope(q, s, TasksTable, "case_number")
+		q = visibility.LimitToScope(q, s, projection.TasksTable, "case_number")
 	}
 
 	if err != nil {
 		return page, err
 	}
-	var rows []TaskRow
+	var rows []projection.TaskRow
 	if err := q.Find(&rows).Error; err != nil {
 		return page, fmt.Errorf("read tasks: %w", err)
 	}
 
-	rows, page.Next = db.Cut(o.Order, rows, limit, func(t TaskRow) (int64, string) { return o.key(t), t.ID })
+	rows, page.Next = db.Cut(o.Order, rows, limit, func(t projection.TaskRow) (int64, string) { return o.key(t), t.ID })
 	page.Items = r.decodeListedTasks(ctx, rows)
 	return page, errors.Join(
 		r.fillApplicants(ctx, page.Items),
@@ -142,8 +144,8 @@ func (r *Reader) limitToOverdue(
 	}
 
 	late := r.lateTasks("id", f.Now)
-	seen := db.Where("id IN ("+late.SQL()+")", late.Args()...).And(visibility.To(s, TasksTable, "case_number"))
-	ofOthers, err := r.limitToOthers(ctx, r.db.Read(ctx).Table(TasksTable).Where(seen.SQL(), seen.Args()...), s)
+	seen := db.Where("id IN ("+late.SQL()+")", late.Args()...).And(visibility.To(s, projection.TasksTable, "case_number"))
+	ofOthers, err := r.limitToOthers(ctx, r.db.Read(ctx).Table(projection.TasksTable).Where(seen.SQL(), seen.Args()...), s)
 	if err != nil {
 		return nil, err
 	}
@@ -160,14 +162,14 @@ func (r *Reader) limitToOthers(ctx context.Context, q *gorm.DB, s record.Scope) 
 	if err != nil {
 		return nil, err
 	}
-	own := db.UnionOfRows("id", TasksTable, mine)
+	own := db.UnionOfRows("id", projection.TasksTable, mine)
 
 	following := slices.Clone(s)
 	for i, g := range following {
 		following[i].OverseesKinds = len(g.Kinds) > 0
 	}
 	filed := db.Where("cases WHERE cases.number = tasks.case_number").
-		And(visibility.AnyOwner(visibility.FilersOf(s), CasesTable))
+		And(visibility.AnyOwner(visibility.FilersOf(s), projection.CasesTable))
 	followed := db.Either(
 		[]db.Condition{isOwnWork(following, "holder_unit", "tasks.case_number", ""), db.Exists(filed)},
 	)
@@ -185,7 +187,7 @@ func (r *Reader) fillApplicants(ctx context.Context, tasks []record.Task) error 
 		ChangedAt            int64
 	}
 
-	err := r.db.Read(ctx).Table(CasesTable).
+	err := r.db.Read(ctx).Table(projection.CasesTable).
 		Select("cases.number, cases.open, cases.changed_at, units.name, units.former").
 		Joins("JOIN units ON units.code = cases.unit").
 		Where("cases.number IN ?", numbers).
@@ -200,7 +202,7 @@ func (r *Reader) fillApplicants(ctx context.Context, tasks []record.Task) error 
 		if !row.Open {
 			closed = new(db.Moment(row.ChangedAt))
 		}
-		if units[row.Number], err = (UnitRow{Name: row.Name, Former: row.Former}).NameInCase(closed); err != nil {
+		if units[row.Number], err = (unittable.UnitRow{Name: row.Name, Former: row.Former}).NameInCase(closed); err != nil {
 			return err
 		}
 	}
@@ -213,7 +215,7 @@ func (r *Reader) fillApplicants(ctx context.Context, tasks []record.Task) error 
 
 // overdueCondition selects the open tasks that have a red card, in all cases that a scope sees.
 func overdueCondition(s record.Scope) db.Condition {
-	return db.Where("open = TRUE AND card = 'red'").And(visibility.To(s, TasksTable, "case_number"))
+	return db.Where("open = TRUE AND card = 'red'").And(visibility.To(s, projection.TasksTable, "case_number"))
 }
 
 // maxTaskCases is the number of cases up to which a filter of 已办 reads the tasks of these cases, rather than those of
@@ -241,11 +243,11 @@ func (r *Reader) limitToAnswered(
 		return nil, err
 	}
 
-	mine := visibility.OwnerConditions(visibility.ActorsOf(s), TasksTable, db.Where("state = 'done'"))
+	mine := visibility.OwnerConditions(visibility.ActorsOf(s), projection.TasksTable, db.Where("state = 'done'"))
 	if few { // CASE keeps the indexes of actors out of the plan
 		c := db.Either(mine)
 		candidates := db.Where("SELECT case_number AS candidate FROM ("+set.SQL()+") AS candidates", set.Args()...)
-		return r.db.JoinByLookup(page, candidates, "candidate", TasksTable, "case_number").
+		return r.db.JoinByLookup(page, candidates, "candidate", projection.TasksTable, "case_number").
 			Where("CASE WHEN "+c.SQL()+" THEN TRUE END", c.Args()...), nil
 	}
 
@@ -270,7 +272,7 @@ func filterTasks(q *gorm.DB, f record.TaskFilter) (*gorm.DB, error) {
 			return nil, db.Invalid(CodeFilter, "筛选今日到期须指定日期")
 		}
 		q = q.Where("day = ?", f.Today)
-	case Yellow, Red:
+	case projection.Yellow, projection.Red:
 		q = q.Where("card = ?", f.Due)
 	default:
 		return nil, db.Invalid(CodeFilter, "到期筛选 %.40q 无效：应为 today、yellow 或 red", f.Due)
@@ -285,24 +287,24 @@ func (r *Reader) Copies(
 ) (record.Page[record.Copy], error) {
 	var page record.Page[record.Copy]
 	o := db.Descending("copies", "at", "id")
-	mine := visibility.OwnerConditions(visibility.HoldersOf(s, visibility.AnyRole), CopiesTable,
+	mine := visibility.OwnerConditions(visibility.HoldersOf(s, visibility.AnyRole), projection.CopiesTable,
 		db.Where("unread = TRUE"))
 	if !unreadOnly {
-		mine = append(mine, visibility.OwnerConditions(visibility.HoldersOf(s, visibility.AnyRole), CopiesTable,
+		mine = append(mine, visibility.OwnerConditions(visibility.HoldersOf(s, visibility.AnyRole), projection.CopiesTable,
 			db.Where("unread = FALSE"))...)
 	}
 
-	q, limit, err := o.Page(r.db.Read(ctx).Model(&CopyRow{}), after, limit)
+	q, limit, err := o.Page(r.db.Read(ctx).Model(&projection.CopyRow{}), after, limit)
 	if err != nil {
 		return page, err
 	}
-	var rows []CopyRow
+	var rows []projection.CopyRow
 	if err := o.Sorted(db.UnionOfPages(q, mine)).Limit(limit + 1).Find(&rows).Error; err != nil {
 		return page, fmt.Errorf("read copies: %w", err)
 	}
 
-	rows, page.Next = db.Cut(o, rows, limit, func(c CopyRow) (int64, string) { return c.At, c.ID })
-	numbers := db.Map(rows, func(c CopyRow) string { return c.CaseNumber })
+	rows, page.Next = db.Cut(o, rows, limit, func(c projection.CopyRow) (int64, string) { return c.At, c.ID })
+	numbers := db.Map(rows, func(c projection.CopyRow) string { return c.CaseNumber })
 	kinds, err := r.readKinds(ctx, numbers)
 	if err != nil {
 		return page, err
@@ -313,8 +315,8 @@ func (r *Reader) Copies(
 		return page, err
 	}
 
-	page.Items, err = db.Convert(rows, func(row CopyRow) (record.Copy, error) {
-		c, err := DecodeOfCase[record.Copy](row.CaseNumber, row.Body)
+	page.Items, err = db.Convert(rows, func(row projection.CopyRow) (record.Copy, error) {
+		c, err := projection.DecodeOfCase[record.Copy](row.CaseNumber, row.Body)
 		if err != nil {
 			c = record.Copy{ID: row.ID, Case: row.CaseNumber, CaseTitle: damage.Title, At: db.Moment(row.At)}
 		}
@@ -334,12 +336,12 @@ func (r *Reader) readKinds(ctx context.Context, numbers []string) (map[string]pr
 	if len(numbers) == 0 {
 		return nil, nil
 	}
-	var rows []CaseRow
+	var rows []projection.CaseRow
 	err := r.db.Read(ctx).Select("number", "kind").Where("number IN ?", numbers).Find(&rows).Error
 	if err != nil {
 		return nil, fmt.Errorf("read kinds: %w", err)
 	}
-	return slicex.Index(rows, func(row CaseRow) (string, procedure.Kind) {
+	return slicex.Index(rows, func(row projection.CaseRow) (string, procedure.Kind) {
 		return row.Number, procedure.Kind(row.Kind)
 	}), nil
 }
@@ -348,7 +350,7 @@ func (r *Reader) readKinds(ctx context.Context, numbers []string) (map[string]pr
 // if there is none.
 func (r *Reader) NextDue(ctx context.Context, after time.Time) (time.Time, bool, error) {
 	next := db.Never
-	for table, column := range map[string]string{TasksTable: "due", WaitsTable: "until"} {
+	for table, column := range map[string]string{projection.TasksTable: "due", projection.WaitsTable: "until"} {
 		var first *int64
 		err := r.db.Read(ctx).Table(table).Select("min("+column+")").
 			Where("open = ? AND "+column+" > ? AND "+column+" < ?", true, db.Micros(after), db.Never).Scan(&first).Error

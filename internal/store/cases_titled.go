@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/projection"
 )
 
 // runningInDistrict selects a district's open cases of a kind. The query must join the units that filed them.
@@ -70,7 +71,7 @@ func (r *Reader) RejectedTitled(
 func (r *Reader) readTitles(
 	ctx context.Context, which db.Condition, order string, limit int,
 ) (rows []titleRow, err error) {
-	result := r.db.Read(ctx).Table(CasesTable).
+	result := r.db.Read(ctx).Table(projection.CasesTable).
 		Select("cases.number, cases.body").
 		Joins("JOIN units ON units.code = cases.unit").
 		Where(which.SQL(), which.Args()...).

@@ -16,6 +16,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/projection"
 )
 
 // wordsRow is the searchable text of a case's current form, and the case's amount.
@@ -28,7 +29,7 @@ type wordsRow struct {
 	PartOf      string
 }
 
-func (wordsRow) TableName() string { return WordsTable }
+func (wordsRow) TableName() string { return projection.WordsTable }
 
 // formUnitRow says that a case's current form names a unit.
 type formUnitRow struct {
@@ -36,18 +37,18 @@ type formUnitRow struct {
 	Unit       string `gorm:"primaryKey"`
 }
 
-func (formUnitRow) TableName() string { return FormUnitsTable }
+func (formUnitRow) TableName() string { return projection.FormUnitsTable }
 
 // searchCases limits a query of cases to those that contain every word of a text: in their number, title, applicant,
 // unit, procedure or form.
 func searchCases(q *gorm.DB, text string) *gorm.DB {
 	for _, word := range record.SearchWords(text) {
-		inForm := Containing(db.Fresh(q).Table(WordsTable).Select("1").Where("case_number = cases.number"),
+		inForm := Containing(db.Fresh(q).Table(projection.WordsTable).Select("1").Where("case_number = cases.number"),
 			"words", word)
 		named := unitsNamed(q, word)
 		// CASE keeps it a filter, for which the units are read once. As a join, PostgreSQL reads all
 		// units for each case.
-		naming := db.Fresh(q).Table(FormUnitsTable).Select("1").
+		naming := db.Fresh(q).Table(projection.FormUnitsTable).Select("1").
 			Where("case_number = cases.number AND CASE WHEN case_form_units.unit IN (?) THEN TRUE END", named)
 		q = q.Where(Containing(db.Fresh(q), "search", word).Or("unit IN (?)", named).Or("EXISTS (?)", inForm).
 			Or("EXISTS (?) AND EXISTS (?)", named, naming)) // most words name no unit, and need no lookup
@@ -57,13 +58,13 @@ func searchCases(q *gorm.DB, text string) *gorm.DB {
 
 // searchForm is a case whose form is to be indexed.
 type searchForm struct {
-	kase      CaseDoc
+	kase      projection.CaseDoc
 	corrected json.RawMessage // nil: the form as filed
 }
 
 // formToIndex returns the form to index, and true if the new events in list file or correct case c. c must
 // already include them.
-func formToIndex(c CaseDoc, list []procedure.Event) (searchForm, bool) {
+func formToIndex(c projection.CaseDoc, list []procedure.Event) (searchForm, bool) {
 	if n := len(c.Amended); n > 0 && c.Amended[n-1] >= list[0].Seq {
 		return searchForm{c, list[c.Amended[n-1]-list[0].Seq].Fields}, true
 	}
@@ -94,7 +95,7 @@ func (r *Reader) indexMissing(
 ) error {
 	pass := func(missing string, index func(*gorm.DB, []string) error) error {
 		var numbers []string
-		err := db.Fresh(tx).Table(CasesTable).Where(missing).Order("number").Pluck("number", &numbers).Error
+		err := db.Fresh(tx).Table(projection.CasesTable).Where(missing).Order("number").Pluck("number", &numbers).Error
 		if err != nil {
 			return fmt.Errorf("look for cases that are not indexed: %w", err)
 		}
@@ -115,7 +116,7 @@ func (r *Reader) indexMissing(
 // indexStored adds the current forms of some cases to the search tables, and new words of closed ones to the full-text
 // index. It leaves out a case that cannot be read, which the sweep reports.
 func (r *Reader) indexStored(tx *gorm.DB, numbers []string) error {
-	var rows []CaseRow
+	var rows []projection.CaseRow
 	if err := tx.Select("body").Where("number IN ?", numbers).Find(&rows).Error; err != nil {
 		return fmt.Errorf("read the cases to index: %w", err)
 	}
@@ -127,7 +128,7 @@ func (r *Reader) indexStored(tx *gorm.DB, numbers []string) error {
 
 	var forms []searchForm
 	for _, row := range rows {
-		c, err := db.Decode[CaseDoc](row.Body)
+		c, err := db.Decode[projection.CaseDoc](row.Body)
 		if err != nil {
 			continue
 		}
@@ -150,7 +151,7 @@ func (r *Reader) indexStored(tx *gorm.DB, numbers []string) error {
 }
 
 // readCorrectedForm returns the last stored correction of c's form, or nil.
-func readCorrectedForm(tx *gorm.DB, c CaseDoc) (json.RawMessage, error) {
+func readCorrectedForm(tx *gorm.DB, c projection.CaseDoc) (json.RawMessage, error) {
 	if len(c.Amended) == 0 {
 		return nil, nil
 	}
@@ -200,7 +201,7 @@ func (r *Reader) saveFormWords(tx *gorm.DB, forms []searchForm) error {
 		// PostgreSQL refuses NUL in a text, which JSON can carry.
 		row := wordsRow{
 			CaseNumber: f.kase.Number,
-			Words:      strings.ReplaceAll(SearchText(append(found.texts, p.Name)...), "\x00", ""),
+			Words:      strings.ReplaceAll(projection.SearchText(append(found.texts, p.Name)...), "\x00", ""),
 		}
 		reached, err := r.listReachedStages(tx, f.kase)
 		if err != nil {
@@ -227,7 +228,7 @@ func (r *Reader) saveFormWords(tx *gorm.DB, forms []searchForm) error {
 }
 
 // procedureOf returns the procedure of a case in the case's version, or nil if it is unknown.
-func (r *Reader) procedureOf(tx *gorm.DB, c CaseDoc) (*procedure.Procedure, error) {
+func (r *Reader) procedureOf(tx *gorm.DB, c projection.CaseDoc) (*procedure.Procedure, error) {
 	i := slices.IndexFunc(r.published.compiled, func(p procedure.Procedure) bool { return p.Kind == c.Kind })
 	if i >= 0 {
 		return &r.published.compiled[i], nil
@@ -240,7 +241,7 @@ func (r *Reader) procedureOf(tx *gorm.DB, c CaseDoc) (*procedure.Procedure, erro
 }
 
 // definitionOf returns the definition of a case in the case's version, or nil if there is none.
-func (r *Reader) definitionOf(tx *gorm.DB, c CaseDoc) (*flow.Published, error) {
+func (r *Reader) definitionOf(tx *gorm.DB, c projection.CaseDoc) (*flow.Published, error) {
 	if versions := r.published.last.Load().versions[c.Kind]; c.Version >= 1 && c.Version <= len(versions) {
 		return versions[c.Version-1], nil
 	}

@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/projection"
 )
 
 type definitionMigrationRow struct {
@@ -22,8 +23,8 @@ func (definitionMigrationRow) TableName() string { return "definition_migrations
 
 // RunningCases returns the open cases of a kind, sorted by number.
 func (r *Reader) RunningCases(ctx context.Context, kind procedure.Kind) ([]record.Case, error) {
-	q := r.db.Read(ctx).Table(CasesTable).Where("open = ? AND kind = ?", true, string(kind)).Order("number")
-	list, err := ListOfCases[record.Case](WithBodies(q), "the open cases of "+string(kind))
+	q := r.db.Read(ctx).Table(projection.CasesTable).Where("open = ? AND kind = ?", true, string(kind)).Order("number")
+	list, err := projection.ListOfCases[record.Case](projection.WithBodies(q), "the open cases of "+string(kind))
 	return list, damage.Skip(ctx, err)
 }
 

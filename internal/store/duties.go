@@ -11,6 +11,7 @@ import (
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/projection"
 )
 
 // This file has the queries behind duties. A duty is work that somebody owes although no workflow task asks for it,
@@ -83,12 +84,12 @@ func (r *Reader) RecentCases(
 		return nil, nil
 	}
 	recent := r.casesOfKinds(kinds, db.Where("open = FALSE AND changed_at >= ?", db.Micros(since)))
-	q := r.db.JoinByLookup(r.db.Read(ctx), recent, "case_number", CasesTable, "number")
+	q := r.db.JoinByLookup(r.db.Read(ctx), recent, "case_number", projection.CasesTable, "number")
 	if units != nil {
 		q = q.Where("unit IN ?", units)
 	}
 	q = q.Select("number AS case_number, body")
-	return ListOfCases[record.Case](q.Order("changed_at DESC, number"), "the recent cases")
+	return projection.ListOfCases[record.Case](q.Order("changed_at DESC, number"), "the recent cases")
 }
 
 // WaitingPreparations returns the preparations of some units that wait for their signers. nil means all units.

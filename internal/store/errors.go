@@ -1,13 +1,16 @@
 package store
 
-import "gongzhi/internal/record"
+import (
+	"gongzhi/internal/record"
+	"gongzhi/internal/store/projection"
+)
 
 // Codes of the refusals of this package, beside those of package db. They are stable: the API hands them on.
 const (
 	CodeGap       = record.CodeGap
 	CodeConflict  = "record.conflict"
-	CodeEvent     = "record.invalid"
-	CodeReference = "record.reference"
+	CodeEvent     = projection.CodeEvent
+	CodeReference = projection.CodeReference
 
 	CodeCase       = "case.not_found"
 	CodeCaseOpen   = "case.open"
@@ -34,7 +37,7 @@ const (
 	CodeList       = "list.not_found"
 	CodeListExists = "list.exists"
 	CodeListMoved  = "list.moved"
-	CodeVersion    = "list.version"
+	CodeVersion    = projection.CodeVersion
 	CodeNotice     = "notice.not_found"
 	CodeCalendar   = "calendar.not_found"
 	CodeCounter    = "counter.lower"

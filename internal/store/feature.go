@@ -14,7 +14,9 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/projection"
 	"gongzhi/internal/store/rolls"
+	"gongzhi/internal/store/unittable"
 	"gongzhi/internal/store/visibility"
 )
 
@@ -37,11 +39,11 @@ func (s *Store) EngineTime() time.Time { return s.now() }
 func FilterCases(q *gorm.DB, s record.Scope, table, unit, text string) *gorm.DB {
 	q = visibility.LimitToScope(q, s, table, "number")
 	if unit != "" {
-		q = q.Where("unit IN (?)", UnitsBelow(q, unit))
+		q = q.Where("unit IN (?)", unittable.UnitsBelow(q, unit))
 	}
 	if text != "" {
 		q = q.Where("EXISTS (?)",
-			searchCases(db.Fresh(q).Table(CasesTable).Select("1").Where("cases.number = "+table+".number"), text))
+			searchCases(db.Fresh(q).Table(projection.CasesTable).Select("1").Where("cases.number = "+table+".number"), text))
 	}
 	return q
 }
@@ -54,9 +56,9 @@ func (r *Reader) CasesByNumber(ctx context.Context, numbers []string) (map[strin
 	if len(numbers) == 0 {
 		return nil, nil
 	}
-	var rows []CaseRow
+	var rows []projection.CaseRow
 	for part := range slices.Chunk(numbers, numbersPerQuery) {
-		var found []CaseRow
+		var found []projection.CaseRow
 		if err := r.db.Read(ctx).Where("number IN ?", part).Find(&found).Error; err != nil {
 			return nil, fmt.Errorf("read cases by number: %w", err)
 		}
@@ -82,7 +84,7 @@ func ReadCases(tx *gorm.DB, numbers []string) (map[string]record.Case, error) {
 	all := make(map[string]record.Case, len(numbers))
 	var unread error
 	for part := range slices.Chunk(numbers, numbersPerQuery) {
-		cases, err := db.Gather(db.Fresh(tx), "cases", ScanOfCase[record.Case],
+		cases, err := db.Gather(db.Fresh(tx), "cases", projection.ScanOfCase[record.Case],
 			"SELECT number, body FROM cases WHERE number IN ?", db.Padded(part))
 		if each.IgnoreBadItems(err) != nil {
 			return nil, err

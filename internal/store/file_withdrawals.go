@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/projection"
 )
 
 // This file stores which files were taken off the public pages, and what has replaced them.
@@ -36,8 +37,8 @@ func (r *Reader) FileWithdrawals(ctx context.Context, digests []string) ([]recor
 // CasesOwingFiles returns the cases in which a withdrawn file has yet to be replaced. Damaged cases are named as bad
 // items.
 func (r *Reader) CasesOwingFiles(ctx context.Context) ([]record.Case, error) {
-	q := r.db.Read(ctx).Table(CasesTable).Where("number IN (SELECT case_number FROM file_withdrawals WHERE owed)")
-	return ListOfCases[record.Case](q.Select("number AS case_number, body"), "the cases that owe a file")
+	q := r.db.Read(ctx).Table(projection.CasesTable).Where("number IN (SELECT case_number FROM file_withdrawals WHERE owed)")
+	return projection.ListOfCases[record.Case](q.Select("number AS case_number, body"), "the cases that owe a file")
 }
 
 // AddFileWithdrawal stores and audits a withdrawal, and tells superior unless it is zero. It refuses a second one.

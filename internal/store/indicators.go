@@ -18,6 +18,7 @@ import (
 	"gongzhi/internal/reports/indicators"
 	"gongzhi/internal/slicex"
 	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/projection"
 	"gongzhi/internal/store/visibility"
 )
 
@@ -52,12 +53,12 @@ func (r *Reader) indicatorQuery(
 		), nil
 	case indicators.Timely: // unanswered tasks count too, or a unit that answers nothing would look punctual
 		ended := db.Where("p.what = 'task' AND p.dated AND p.kind = ? AND p.closed >= ? AND p.closed <= ?",
-			kind, DayNumber(first), DayNumber(last)).
+			kind, projection.DayNumber(first), projection.DayNumber(last)).
 			And(inOverseenSubtree(s, "p.unit", q.Unit))
 		return db.UnionAll(
 			db.Where(
 				`SELECT t.id, t.case_number AS number, p.unit, t.closed_at AS at,
-				CASE WHEN p.late OR p.card = '`+BackfilledCard+`' THEN 0 ELSE 1 END AS counts, '' AS note
+				CASE WHEN p.late OR p.card = '`+projection.BackfilledCard+`' THEN 0 ELSE 1 END AS counts, '' AS note
 			FROM spells p JOIN tasks t ON t.id = p.id WHERE `+ended.SQL(),
 				ended.Args()...,
 			),
@@ -69,7 +70,7 @@ func (r *Reader) indicatorQuery(
 		body := r.db.AsJSON("t.body")
 		c := db.Where(
 			"p.what = 'task' AND NOT p.silent AND p.kind = ? AND p.stage = ? AND p.closed >= ? AND p.closed <= ?",
-			kind, src.Stage, DayNumber(first), DayNumber(last),
+			kind, src.Stage, projection.DayNumber(first), projection.DayNumber(last),
 		).And(r.workedOnBy(s, q.Unit))
 		except := db.Where("1 = 1")
 		if len(src.Except) > 0 {
@@ -159,7 +160,7 @@ func (r *Reader) IsSourceInUse(ctx context.Context, src indicators.Source, q ind
 	until := db.Micros(q.Period.Last().End())
 	filed := db.Where("kind = ? AND district = ? AND started_at < ?", string(src.Kind), q.District, until)
 	isUsed := db.Either([]db.Condition{
-		db.Exists(db.Where(CasesTable + r.db.IndexedBy("cases_open_kind") + " WHERE open = TRUE").And(filed)),
+		db.Exists(db.Where(projection.CasesTable + r.db.IndexedBy("cases_open_kind") + " WHERE open = TRUE").And(filed)),
 		db.Exists(db.Where(r.closedCasesTable() + " WHERE open = FALSE").And(filed)),
 	})
 	if src.Way.OfRegister() {
@@ -243,7 +244,7 @@ func (r *Reader) describeIndicatorRows(
 		}
 		return items, err
 	case way == indicators.Cases:
-		cases, err := readCaseMap(db.Fresh(tx).Table(CasesTable).Where("number IN ?", db.Padded(ids)))
+		cases, err := readCaseMap(db.Fresh(tx).Table(projection.CasesTable).Where("number IN ?", db.Padded(ids)))
 		for i, id := range ids {
 			c := withFormerEndCause(cases[id])
 			items[i].Title = cmp.Or(c.Title, damage.Title)
@@ -255,8 +256,8 @@ func (r *Reader) describeIndicatorRows(
 		return items, hideConfinedTitles(tx, scope, items)
 	}
 
-	q := db.Fresh(tx).Table(TasksTable).Select("case_number, body").Where("id IN ?", db.Padded(ids))
-	list, err := ListOfCases[record.Task](q, "the tasks")
+	q := db.Fresh(tx).Table(projection.TasksTable).Select("case_number, body").Where("id IN ?", db.Padded(ids))
+	list, err := projection.ListOfCases[record.Task](q, "the tasks")
 	err = damage.Skip(tx.Statement.Context, err)
 	tasks := slicex.Index(list, func(t record.Task) (string, record.Task) { return t.ID, t })
 	for i, id := range ids {
@@ -283,10 +284,10 @@ const titleOutOfScope = "（不在您的查看范围内）"
 
 // hideConfinedTitles replaces the title of each item whose case is confined to others than s.
 func hideConfinedTitles(tx *gorm.DB, s record.Scope, items []indicators.Item) error {
-	away := visibility.IsConfinedAway(s, CasesTable, "number")
+	away := visibility.IsConfinedAway(s, projection.CasesTable, "number")
 	numbers := db.Map(items, func(item indicators.Item) string { return item.Case })
 	hidden, err := db.Column[string](
-		db.Fresh(tx).Table(CasesTable).Where("number IN ?", numbers).Where(away.SQL(), away.Args()...),
+		db.Fresh(tx).Table(projection.CasesTable).Where("number IN ?", numbers).Where(away.SQL(), away.Args()...),
 		"number",
 		"confined cases",
 	)

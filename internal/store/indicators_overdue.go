@@ -8,6 +8,7 @@ import (
 	"gongzhi/internal/reports/indicators"
 	"gongzhi/internal/store/db"
 	"gongzhi/internal/store/jsonlike"
+	"gongzhi/internal/store/projection"
 )
 
 // This file adds overdue, unfinished work to the performance indicators. Such work counts in the denominator of a
@@ -30,7 +31,7 @@ func (r *Reader) unansweredLateTasks(s record.Scope, kind procedure.Kind, q indi
 	first, last := q.Period.First, q.Period.Last()
 	open := r.stillOverdue(kind, q).And(inOverseenSubtree(s, "t.holder_unit", q.Unit))
 	handed := db.Where("p.what = 'task' AND p.late AND p.kind = ? AND p.closed >= ? AND p.closed <= ?",
-		string(kind), DayNumber(first), DayNumber(last)).
+		string(kind), projection.DayNumber(first), projection.DayNumber(last)).
 		And(inOverseenSubtree(s, "p.unit", q.Unit))
 
 	return db.UnionAll(
@@ -92,8 +93,8 @@ func (r *Reader) overdueWithoutAnswer(s record.Scope, src indicators.Source, q i
 		append(
 			all.Args(),
 			src.Stage,
-			DayNumber(q.Period.Last()),
-			DayNumber(q.Period.First),
+			projection.DayNumber(q.Period.Last()),
+			projection.DayNumber(q.Period.First),
 			slices.Concat(src.Answers, src.Except),
 		)...,
 	)

@@ -13,6 +13,8 @@ import (
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/projection"
+	"gongzhi/internal/store/unittable"
 	"gongzhi/internal/store/visibility"
 )
 
@@ -97,7 +99,7 @@ func (s *Store) reportIntervention(tx *gorm.DB, i intervention) error {
 	if p != nil {
 		kase.KindName = p.Name
 	}
-	units, err := UnitsByCode(db.Fresh(tx), []string{kase.Unit, by.Unit})
+	units, err := unittable.UnitsByCode(db.Fresh(tx), []string{kase.Unit, by.Unit})
 	if err != nil {
 		return err
 	}
@@ -137,7 +139,7 @@ func (s *Store) reportIntervention(tx *gorm.DB, i intervention) error {
 // isComplaint reports whether a case complains about a community: see procedure.Filing.KeptFrom.
 func isComplaint(tx *gorm.DB, number string) (bool, error) {
 	var rows int64
-	err := db.Fresh(tx).Table(HoldersTable).
+	err := db.Fresh(tx).Table(projection.HoldersTable).
 		Where("case_number = ? AND unit = '' AND role LIKE ?", number, visibility.HiddenFromRole("%")).
 		Count(&rows).Error
 	return rows > 0, err

@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/platform/each"
 	"gongzhi/internal/store/db"
 	"gongzhi/internal/store/jsonlike"
+	"gongzhi/internal/store/projection"
 )
 
 // This file backfills the data about missed deadlines ("lateness") for cases that an earlier release has written
@@ -86,7 +87,7 @@ func (s *Store) rewriteLateness(ctx context.Context, script *db.Script, numbers 
 		return fmt.Errorf("look for cases of earlier releases: %w", err)
 	}
 
-	var w Rows
+	var w projection.Rows
 	var folded []string
 	unfolded := each.Do(ctx, left, each.Named("办件"), func(number string) error {
 		f, err := foldFromScratch(script.TX, number)
@@ -97,7 +98,7 @@ func (s *Store) rewriteLateness(ctx context.Context, script *db.Script, numbers 
 			return errors.New("its record has no first event")
 		}
 
-		var all Rows
+		var all projection.Rows
 		if err := f.CollectRows(&all); err != nil {
 			return err
 		}
@@ -117,7 +118,7 @@ func (s *Store) rewriteLateness(ctx context.Context, script *db.Script, numbers 
 	if len(folded) == 0 {
 		return unfolded
 	}
-	if err := script.TX.Where("case_number IN ?", folded).Delete(&AlterationRow{}).Error; err != nil {
+	if err := script.TX.Where("case_number IN ?", folded).Delete(&projection.AlterationRow{}).Error; err != nil {
 		return fmt.Errorf("drop the alterations of earlier releases: %w", err)
 	}
 	if err := w.Write(script); err != nil {

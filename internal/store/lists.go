@@ -12,6 +12,8 @@ import (
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/projection"
+	"gongzhi/internal/store/unittable"
 )
 
 // This file stores the versions of each district's list of community work (清单), which says what work may be asked of
@@ -65,7 +67,7 @@ func (s *Store) AllocateListVersion(
 			return err
 		}
 
-		version = FormatListVersion(year, int(n))
+		version = projection.FormatListVersion(year, int(n))
 		row := allocationRow{ID: key, District: district, Year: year, N: int(n), Version: version, Base: base}
 		return db.ErrorOf(tx.Create(&row), "give the list version")
 	})
@@ -80,9 +82,9 @@ var errAlreadyAllocated = errors.New("the number was given before")
 
 // newestVersion returns the newest allocated or published version before (year, n), or "".
 func newestVersion(tx *gorm.DB, district string, year, n int) (string, error) {
-	var newest ListRow
-	for _, table := range []string{ListsTable, "list_allocations"} {
-		var row ListRow
+	var newest projection.ListRow
+	for _, table := range []string{projection.ListsTable, "list_allocations"} {
+		var row projection.ListRow
 		err := tx.Table(table).Select("year, n, version").
 			Where("district = ? AND (year < ? OR (year = ? AND n < ?))", district, year, year, n).
 			Order("year DESC, n DESC").Limit(1).Scan(&row).Error
@@ -99,7 +101,7 @@ func newestVersion(tx *gorm.DB, district string, year, n int) (string, error) {
 // ListOwner returns the district whose list is in force for the cases of a district: itself, or the one that a
 // street has joined.
 func (r *Reader) ListOwner(ctx context.Context, district string) (string, error) {
-	u, _, err := db.Optional[UnitRow](r.db.Read(ctx).Where("code = ? AND joined = ?", district, true),
+	u, _, err := db.Optional[unittable.UnitRow](r.db.Read(ctx).Where("code = ? AND joined = ?", district, true),
 		"the district of the list")
 	if err != nil {
 		return "", err
@@ -114,20 +116,20 @@ func (r *Reader) Lists(ctx context.Context, district string) ([]record.ListVersi
 	if district != "" {
 		q = q.Where("district = ?", district)
 	}
-	return db.List(q, "lists", ListRow.ToListVersion)
+	return db.List(q, "lists", projection.ListRow.ToListVersion)
 }
 
 // List returns a version of a district's list with its items, or the newest version for "". It returns CodeList
 // if there is none.
 func (r *Reader) List(ctx context.Context, district, version string) (record.ListVersion, error) {
-	var rows []ListRow
+	var rows []projection.ListRow
 	err := r.db.Read(ctx).Where("district = ?", district).Order("year, n").Find(&rows).Error
 	if err != nil {
 		return record.ListVersion{}, fmt.Errorf("read the list: %w", err)
 	}
 
 	if version != "" {
-		i := slices.IndexFunc(rows, func(row ListRow) bool { return row.Version == version })
+		i := slices.IndexFunc(rows, func(row projection.ListRow) bool { return row.Version == version })
 		rows = rows[:i+1]
 	}
 	if len(rows) == 0 {
@@ -145,7 +147,7 @@ func (r *Reader) List(ctx context.Context, district, version string) (record.Lis
 // computeListItems returns the items of the newest version in rows, which are oldest first: it applies the later
 // changes to the last import. It also applies the changes published between the import's base and the import, which the
 // importing user had not seen.
-func computeListItems(tx *gorm.DB, rows []ListRow) ([]procedure.ListItem, error) {
+func computeListItems(tx *gorm.DB, rows []projection.ListRow) ([]procedure.ListItem, error) {
 	from := len(rows) - 1
 	for from > 0 && rows[from].CaseNumber != "" {
 		from--
@@ -193,8 +195,8 @@ func applyChange(items []procedure.ListItem, c procedure.ListChange) []procedure
 }
 
 // versionsAfter returns the rows that follow the version base, or nil if base is not among them.
-func versionsAfter(rows []ListRow, base string) []ListRow {
-	i := slices.IndexFunc(rows, func(row ListRow) bool { return row.Version == base })
+func versionsAfter(rows []projection.ListRow, base string) []projection.ListRow {
+	i := slices.IndexFunc(rows, func(row projection.ListRow) bool { return row.Version == base })
 	if i < 0 {
 		return nil
 	}

@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/procedure/blocks"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/projection"
 )
 
 // ImportList stores the list version v, such as a district's first, with its items and a public notice. It refuses an
@@ -29,7 +30,7 @@ func (s *Store) ImportNextList(ctx context.Context, v record.ListVersion) (recor
 			return err
 		}
 
-		var newest ListRow
+		var newest projection.ListRow
 		err = tx.Where("district = ?", v.District).Order("year DESC, n DESC").Limit(1).Find(&newest).Error
 		if err != nil {
 			return fmt.Errorf("read the newest list: %w", err)
@@ -41,7 +42,7 @@ func (s *Store) ImportNextList(ctx context.Context, v record.ListVersion) (recor
 			return db.Conflict(CodeListMoved, "现行清单 %s 版的年份晚于本年度，无法再导入本年度清单", newest.Version)
 		}
 
-		v.Version = FormatListVersion(year, int(n))
+		v.Version = projection.FormatListVersion(year, int(n))
 		if err := importList(tx, v); err != nil {
 			return err
 		}
@@ -61,7 +62,7 @@ func (s *Store) ImportNextList(ctx context.Context, v record.ListVersion) (recor
 // existing version.
 func importList(tx *gorm.DB, v record.ListVersion) error {
 	v.Case = ""
-	row, err := NewListRow(v, nil)
+	row, err := projection.NewListRow(v, nil)
 	if err != nil {
 		return err
 	}
@@ -101,7 +102,7 @@ func importList(tx *gorm.DB, v record.ListVersion) error {
 
 // newImportNoticeRow returns the row of the public notice that announces an imported list version. The
 // notice has no case.
-func newImportNoticeRow(v record.ListVersion) (NoticeRow, error) {
+func newImportNoticeRow(v record.ListVersion) (projection.NoticeRow, error) {
 	n := record.Notice{
 		ID:       v.District + "." + v.Version,
 		District: v.District,
@@ -111,5 +112,5 @@ func newImportNoticeRow(v record.ListVersion) (NoticeRow, error) {
 		From:     db.Clean(v.Published),
 		Version:  v.Version,
 	}
-	return NewNoticeRow("", n.ID, 0, n)
+	return projection.NewNoticeRow("", n.ID, 0, n)
 }

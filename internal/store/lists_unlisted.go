@@ -11,6 +11,7 @@ import (
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/projection"
 )
 
 // UnlistedCases returns the open cases whose admitted work has left the district's list without their doing, and has
@@ -44,8 +45,8 @@ func (r *Reader) UnlistedCases(ctx context.Context, today calendar.Date) ([]reco
 		return nil, unread
 	}
 
-	q := r.db.Read(ctx).Table(CasesTable).Where("open = TRUE AND number IN ?", numbers).Order("number")
-	found, err := ListOfCases[record.Case](q.Select("number AS case_number, body"), "the unlisted cases")
+	q := r.db.Read(ctx).Table(projection.CasesTable).Where("open = TRUE AND number IN ?", numbers).Order("number")
+	found, err := projection.ListOfCases[record.Case](q.Select("number AS case_number, body"), "the unlisted cases")
 	return found, errors.Join(unread, err)
 }
 
@@ -63,7 +64,7 @@ func (r *Reader) readAdmittedItems(ctx context.Context) (map[string]map[string]p
 	q := r.db.Read(ctx).
 		Where("EXISTS (SELECT 1 FROM cases WHERE cases.number = case_number AND cases.open = TRUE)").
 		Order("year, n")
-	rows, err := db.List(q, "the lists of open cases", func(row ListRow) (ListRow, error) { return row, nil })
+	rows, err := db.List(q, "the lists of open cases", func(row projection.ListRow) (projection.ListRow, error) { return row, nil })
 	if err != nil {
 		return nil, err
 	}
@@ -74,7 +75,7 @@ func (r *Reader) readAdmittedItems(ctx context.Context) (map[string]map[string]p
 	for _, row := range rows {
 		changes, err := db.Decode[[]procedure.ListChange](row.Changes)
 		if err != nil {
-			unreadable.Add("办件 "+row.CaseNumber, DamagedBy(row.CaseNumber, err))
+			unreadable.Add("办件 "+row.CaseNumber, projection.DamagedBy(row.CaseNumber, err))
 			damaged = append(damaged, row.CaseNumber)
 			continue
 		}

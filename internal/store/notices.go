@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
 	"gongzhi/internal/store/jsonlike"
+	"gongzhi/internal/store/projection"
 	"gongzhi/internal/store/visibility"
 )
 
@@ -32,7 +33,7 @@ func readableNotices(s record.Scope, today string) db.Condition {
 			AND (shown.objections_day <> '' OR EXISTS (SELECT 1 FROM private_keys WHERE private_keys.case_number = cases.number))
 			AND (shown.until_day < ? AND shown.objections_day < ? OR shown.objections_day <> '' AND NOT cases.open))`,
 			today, today),
-		visibility.To(s, NoticesTable, "case_number"),
+		visibility.To(s, projection.NoticesTable, "case_number"),
 	})
 }
 
@@ -40,7 +41,7 @@ func readableNotices(s record.Scope, today string) db.Condition {
 func (r *Reader) MayReadNotice(ctx context.Context, s record.Scope, id, today string) (bool, error) {
 	var n int64
 	c := readableNotices(s, today)
-	result := r.db.Read(ctx).Table(NoticesTable).Where("id = ?", id).Where(c.SQL(), c.Args()...).Count(&n)
+	result := r.db.Read(ctx).Table(projection.NoticesTable).Where("id = ?", id).Where(c.SQL(), c.Args()...).Count(&n)
 	return n > 0, db.ErrorOf(result, "read who may read the notice")
 }
 
@@ -75,7 +76,7 @@ func (r *Reader) Notices(ctx context.Context, f record.NoticeFilter) (record.Pag
 		q = q.Where(inForce+" AND (until_day = '' OR until_day >= ? OR objections_day >= ?)", f.Today, f.Today)
 	}
 
-	rows, next, err := db.ReadPage(noticeOrder, q, f.After, f.Limit, func(n NoticeRow) (int64, string) {
+	rows, next, err := db.ReadPage(noticeOrder, q, f.After, f.Limit, func(n projection.NoticeRow) (int64, string) {
 		return n.Published, n.ID
 	})
 	if err != nil {
@@ -89,12 +90,12 @@ func (r *Reader) Notices(ctx context.Context, f record.NoticeFilter) (record.Pag
 
 // Notice finds a notice by its id; CodeNotice when there is none.
 func (r *Reader) Notice(ctx context.Context, id string) (record.Notice, error) {
-	row, err := db.One[NoticeRow](r.db.Read(ctx).Where("id = ?", id), "the notice",
+	row, err := db.One[projection.NoticeRow](r.db.Read(ctx).Where("id = ?", id), "the notice",
 		db.NotFound(CodeNotice, "未找到该公告"))
 	if err != nil {
 		return record.Notice{}, err
 	}
-	list, err := r.decodeNotices(ctx, []NoticeRow{row})
+	list, err := r.decodeNotices(ctx, []projection.NoticeRow{row})
 	if err != nil {
 		return record.Notice{}, err
 	}
@@ -103,7 +104,7 @@ func (r *Reader) Notice(ctx context.Context, id string) (record.Notice, error) {
 
 // CaseNotices returns the notices of a case, in the order in which they were published.
 func (r *Reader) CaseNotices(ctx context.Context, number string) ([]record.Notice, error) {
-	var rows []NoticeRow
+	var rows []projection.NoticeRow
 	if err := r.db.Read(ctx).Where("case_number = ?", number).Order("seq").Find(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the notices of the case: %w", err)
 	}
@@ -113,7 +114,7 @@ func (r *Reader) CaseNotices(ctx context.Context, number string) ([]record.Notic
 // decodeNotices decodes rows, and fills in each notice's Kind, ReplacedBy (the next version of its list) and what
 // early releases omitted. It masks identity numbers. That is done on reading, so it also holds for the notices of
 // earlier releases.
-func (r *Reader) decodeNotices(ctx context.Context, rows []NoticeRow) ([]record.Notice, error) {
+func (r *Reader) decodeNotices(ctx context.Context, rows []projection.NoticeRow) ([]record.Notice, error) {
 	var districts, numbers []string
 	for _, row := range rows {
 		if row.Version != "" && !slices.Contains(districts, row.District) {
@@ -124,7 +125,7 @@ func (r *Reader) decodeNotices(ctx context.Context, rows []NoticeRow) ([]record.
 		}
 	}
 
-	var versions []ListRow
+	var versions []projection.ListRow
 	if len(districts) > 0 {
 		err := r.db.Read(ctx).Select("district, year, n, version").Where("district IN ?", districts).
 			Order("district, year, n").Find(&versions).Error
@@ -145,8 +146,8 @@ func (r *Reader) decodeNotices(ctx context.Context, rows []NoticeRow) ([]record.
 		return nil, err
 	}
 
-	list, err := db.Convert(rows, func(row NoticeRow) (record.Notice, error) {
-		n, err := DecodeOfCase[record.Notice](row.CaseNumber, row.Body)
+	list, err := db.Convert(rows, func(row projection.NoticeRow) (record.Notice, error) {
+		n, err := projection.DecodeOfCase[record.Notice](row.CaseNumber, row.Body)
 		if err != nil {
 			n, err = record.Notice{ID: row.ID, Case: row.CaseNumber, Title: damage.Title}, damage.Skip(ctx, err)
 		}

@@ -16,6 +16,8 @@ import (
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/projection"
+	"gongzhi/internal/store/unittable"
 )
 
 // This file is the transactional outbox for notifications: a message is stored in the same transaction as the event
@@ -68,19 +70,19 @@ type outbox struct {
 }
 
 // isProcedureOpenToResidents reports whether c's procedure is one that residents may file, whoever has filed c itself.
-func (o *outbox) isProcedureOpenToResidents(c CaseDoc) (bool, error) {
+func (o *outbox) isProcedureOpenToResidents(c projection.CaseDoc) (bool, error) {
 	p, err := o.reader.procedureOf(o.tx, c)
 	return p != nil && p.Public, err
 }
 
-func readCaseDocs(tx *gorm.DB, numbers []string) ([]CaseDoc, error) {
-	return db.Bodies[CaseDoc](db.Fresh(tx).Table(CasesTable).Where("number IN ?", numbers).Order("number"),
+func readCaseDocs(tx *gorm.DB, numbers []string) ([]projection.CaseDoc, error) {
+	return db.Bodies[projection.CaseDoc](db.Fresh(tx).Table(projection.CasesTable).Where("number IN ?", numbers).Order("number"),
 		"the cases of messages")
 }
 
 // caseState returns f's case, procedure and tasks after e. It returns all tasks if e changes the phase, closes the
 // case, corrects it or may begin its work, none for a reminder, and otherwise those already loaded.
-func (r *Reader) caseState(tx *gorm.DB, f *Fold, e procedure.Event) (notify.CaseState, error) {
+func (r *Reader) caseState(tx *gorm.DB, f *projection.Fold, e procedure.Event) (notify.CaseState, error) {
 	state := notify.CaseState{Case: f.Doc.Case, Settled: f.Proposed}
 	p, err := r.procedureOf(tx, f.Doc)
 	if err != nil {
@@ -114,7 +116,7 @@ func (r *Reader) caseState(tx *gorm.DB, f *Fold, e procedure.Event) (notify.Case
 		return state, err
 	}
 
-	bySeq := func(a, b *Item[TaskDoc]) int { return cmp.Compare(a.Seq, b.Seq) }
+	bySeq := func(a, b *projection.Item[projection.TaskDoc]) int { return cmp.Compare(a.Seq, b.Seq) }
 	for _, it := range slices.SortedFunc(maps.Values(tasks), bySeq) {
 		state.Tasks = append(state.Tasks, it.Value.Task)
 		if it.Value.WasHeldBack {
@@ -131,7 +133,7 @@ func (r *Reader) caseState(tx *gorm.DB, f *Fold, e procedure.Event) (notify.Case
 
 // findStreetOffice returns the office of the street above a unit, or an empty holder if the unit is no community.
 func findStreetOffice(tx *gorm.DB, unit string) (procedure.Holder, error) {
-	units, err := UnitsByCode(db.Fresh(tx), []string{unit})
+	units, err := unittable.UnitsByCode(db.Fresh(tx), []string{unit})
 	if u := units[unit]; u.Level == string(procedure.Community) {
 		return procedure.Holder{Unit: u.Parent, Role: procedure.StreetOffice}, err
 	}
@@ -139,14 +141,14 @@ func findStreetOffice(tx *gorm.DB, unit string) (procedure.Holder, error) {
 }
 
 // addMessagesOf collects all messages that an event causes.
-func (o *outbox) addMessagesOf(f *Fold, e procedure.Event) error {
+func (o *outbox) addMessagesOf(f *projection.Fold, e procedure.Event) error {
 	task := func(id string) (record.Task, error) {
 		it, err := f.Tasks.Get(id)
 		if err != nil {
 			return record.Task{}, err
 		}
 		if it == nil {
-			return record.Task{}, UnknownReference(e, "待办", id)
+			return record.Task{}, projection.UnknownReference(e, "待办", id)
 		}
 		return it.Value.Task, nil
 	}
@@ -168,7 +170,7 @@ func (o *outbox) addMessagesOf(f *Fold, e procedure.Event) error {
 }
 
 // addForStaff collects an event's own message and its news. task looks up a task by id.
-func (o *outbox) addForStaff(f *Fold, e procedure.Event, task func(id string) (record.Task, error)) error {
+func (o *outbox) addForStaff(f *projection.Fold, e procedure.Event, task func(id string) (record.Task, error)) error {
 	if !notify.CausesMessage(e.Type) && !notify.MayBeNews(e) {
 		return nil
 	}

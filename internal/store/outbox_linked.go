@@ -8,6 +8,7 @@ import (
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/projection"
 )
 
 // isOpenedByAnswer reports whether c is a poll that its initiator started personally, by answering a task in the parent
@@ -17,7 +18,7 @@ func isOpenedByAnswer(tx *gorm.DB, c record.Case, p procedure.Procedure) (bool, 
 	if c.Parent == "" || p.Board != procedure.Polls {
 		return false, nil
 	}
-	tasks, err := db.Bodies[record.Task](db.Fresh(tx).Table(TasksTable).Where("case_number = ?", c.Parent),
+	tasks, err := db.Bodies[record.Task](db.Fresh(tx).Table(projection.TasksTable).Where("case_number = ?", c.Parent),
 		"the tasks of a parent")
 	opensIt := func(o procedure.Option) bool { return o.Opens != nil && o.Opens.Kind == c.Kind }
 	return slices.ContainsFunc(tasks, func(t record.Task) bool {

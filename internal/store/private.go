@@ -17,6 +17,7 @@ import (
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/projection"
 )
 
 // The private fields of a form (procedure.Private) are encrypted when the form enters the store, and decrypted
@@ -53,7 +54,7 @@ func privateOwner(number string) string { return "private fields " + number }
 // privateFields returns the private fields of a filing's procedure, with procedure.ObjectionField if it has
 // investigations. retained says that the law requires keeping them («retained» in its ui.json).
 func (r *Reader) privateFields(tx *gorm.DB, f procedure.Filing) (fields []string, retained bool, err error) {
-	var c CaseDoc
+	var c projection.CaseDoc
 	c.Kind = f.Kind
 	c.Version = f.Version
 	c.District = f.District

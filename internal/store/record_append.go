@@ -15,6 +15,7 @@ import (
 	"gongzhi/internal/platform/groupcommit"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/projection"
 	"gongzhi/internal/telemetry"
 )
 
@@ -302,23 +303,23 @@ func linkNewEvents(parts []newEvents) (linkedEvents, error) {
 
 // derivedChanges is what the new events of a transaction change outside the logs.
 type derivedChanges struct {
-	rows   Rows         // the rows of the projections
-	forms  []searchForm // to index anew
-	closed []string     // the numbers of the cases that are closed now
-	ended  []string     // those of designed procedures that have just closed, whose amounts are final now
-	counts CountDeltas
+	rows   projection.Rows // the rows of the projections
+	forms  []searchForm    // to index anew
+	closed []string        // the numbers of the cases that are closed now
+	ended  []string        // those of designed procedures that have just closed, whose amounts are final now
+	counts projection.CountDeltas
 	outbox outbox
 }
 
 // foldNewEvents applies new events to the projections of their cases in memory, and returns what is to be written.
 func (s *Store) foldNewEvents(tx *gorm.DB, parts []newEvents) (*derivedChanges, error) {
-	heads := db.Map(parts, func(p newEvents) Head { return Head{Case: p.chain.CaseNumber, Seq: p.chain.Head} })
-	before, err := ReadStored(tx, heads)
+	heads := db.Map(parts, func(p newEvents) projection.Head { return projection.Head{Case: p.chain.CaseNumber, Seq: p.chain.Head} })
+	before, err := projection.ReadStored(tx, heads)
 	if err != nil {
 		return nil, err
 	}
 
-	derived := &derivedChanges{counts: CountDeltas{}, outbox: outbox{reader: s.reads, tx: tx}}
+	derived := &derivedChanges{counts: projection.CountDeltas{}, outbox: outbox{reader: s.reads, tx: tx}}
 	for _, part := range parts {
 		if err := derived.addCase(before, part); err != nil {
 			return nil, err
@@ -328,8 +329,8 @@ func (s *Store) foldNewEvents(tx *gorm.DB, parts []newEvents) (*derivedChanges, 
 }
 
 // addCase folds the new events of one case into its projections, and adds the changes.
-func (d *derivedChanges) addCase(before Stored, part newEvents) error {
-	folded, err := NewFold(before, part.chain.CaseNumber)
+func (d *derivedChanges) addCase(before projection.Stored, part newEvents) error {
+	folded, err := projection.NewFold(before, part.chain.CaseNumber)
 	if err != nil {
 		return err
 	}

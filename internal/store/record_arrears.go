@@ -10,11 +10,12 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/projection"
 )
 
 // noteArrears lists the arrears of a payment that is entered, or gets its true day, after its case has adopted a new
 // standard. A rebuild of the read tables leaves them unchanged.
-func (o *outbox) noteArrears(f *Fold, appended []procedure.Event) error {
+func (o *outbox) noteArrears(f *projection.Fold, appended []procedure.Event) error {
 	if !slices.ContainsFunc(appended, namesEarlierDay) {
 		return nil
 	}

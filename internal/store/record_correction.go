@@ -12,6 +12,7 @@ import (
 	"gongzhi/internal/procedure/blocks"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/projection"
 )
 
 // This file records corrections (更正), which fix a value that was entered by mistake, and applies them to the tables
@@ -108,8 +109,8 @@ func (s *Store) keepErasedKey(
 		var earlier procedure.Registered
 		var written map[string]json.RawMessage
 		readable := json.Unmarshal(e.Data, &earlier) == nil && json.Unmarshal(e.Fields, &written) == nil
-		if readable && cmp.Or(earlier.Replaces, e.Seq) == p.Replaces && written[KeyMember] != nil {
-			values[KeyMember] = written[KeyMember]
+		if readable && cmp.Or(earlier.Replaces, e.Seq) == p.Replaces && written[projection.KeyMember] != nil {
+			values[projection.KeyMember] = written[projection.KeyMember]
 		}
 	}
 

@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/projection"
 	"gongzhi/internal/store/visibility"
 )
 
@@ -20,7 +21,7 @@ func (r *Reader) Family(ctx context.Context, s record.Scope, number string) (*re
 		return nil, err
 	}
 
-	var later []ChildCase
+	var later []projection.ChildCase
 	if !of.State.Open() {
 		if later, err = r.readReapplications(ctx, number); err != nil {
 			return nil, err
@@ -31,7 +32,7 @@ func (r *Reader) Family(ctx context.Context, s record.Scope, number string) (*re
 		return nil, nil
 	}
 
-	var above CaseDoc
+	var above projection.CaseDoc
 	if of.Parent != "" {
 		if above, err = r.readCaseDoc(ctx, of.Parent); err != nil {
 			return nil, err
@@ -42,8 +43,8 @@ func (r *Reader) Family(ctx context.Context, s record.Scope, number string) (*re
 	for _, o := range slices.Concat(of.Children, above.Children, later) {
 		numbers = append(numbers, o.Number)
 	}
-	var rows []CaseRow
-	mine := visibility.To(s, CasesTable, "number")
+	var rows []projection.CaseRow
+	mine := visibility.To(s, projection.CasesTable, "number")
 	err = r.db.Read(ctx).Where(mine.SQL(), mine.Args()...).Where("number IN ?", numbers).Find(&rows).Error
 	if err != nil {
 		return nil, fmt.Errorf("read the linked cases: %w", err)
@@ -54,7 +55,7 @@ func (r *Reader) Family(ctx context.Context, s record.Scope, number string) (*re
 		return nil, err
 	}
 
-	seen := func(list []ChildCase) []record.Case { // in the order in which they were opened
+	seen := func(list []projection.ChildCase) []record.Case { // in the order in which they were opened
 		found := []record.Case{}
 		for _, o := range list {
 			i := slices.IndexFunc(cases, func(c record.Case) bool { return c.Number == o.Number && o.Number != number })
@@ -66,7 +67,7 @@ func (r *Reader) Family(ctx context.Context, s record.Scope, number string) (*re
 	}
 
 	f := &record.Family{Children: seen(of.Children), Siblings: seen(above.Children), Later: seen(later)}
-	if parent := seen([]ChildCase{{Number: of.Parent}}); len(parent) > 0 {
+	if parent := seen([]projection.ChildCase{{Number: of.Parent}}); len(parent) > 0 {
 		f.Parent = &parent[0]
 	}
 	return f, nil
@@ -74,13 +75,13 @@ func (r *Reader) Family(ctx context.Context, s record.Scope, number string) (*re
 
 // readReapplications returns the filings that reapply for the closed case number (再次申请, 重办), also withdrawn
 // and refused ones.
-func (r *Reader) readReapplications(ctx context.Context, number string) ([]ChildCase, error) {
+func (r *Reader) readReapplications(ctx context.Context, number string) ([]projection.ChildCase, error) {
 	numbers, err := db.Column[string](
 		r.db.Read(ctx).Model(&filingRow{}).Where("reapplies = ?", number).Order("case_number"),
 		"case_number",
 		"the later cases",
 	)
-	return db.Map(numbers, func(n string) ChildCase { return ChildCase{Number: n} }), err
+	return db.Map(numbers, func(n string) projection.ChildCase { return projection.ChildCase{Number: n} }), err
 }
 
 // ChildrenEndingWith returns the numbers of a case's children, open or closed, that are marked to end if their
@@ -97,10 +98,10 @@ func (r *Reader) ChildrenEndingWith(ctx context.Context, number string) ([]strin
 }
 
 // readCaseDoc returns the projection of a case, or the zero value if it has none.
-func (r *Reader) readCaseDoc(ctx context.Context, number string) (CaseDoc, error) {
-	docs, err := db.Bodies[CaseDoc](r.db.Read(ctx).Table(CasesTable).Where("number = ?", number), "the case")
+func (r *Reader) readCaseDoc(ctx context.Context, number string) (projection.CaseDoc, error) {
+	docs, err := db.Bodies[projection.CaseDoc](r.db.Read(ctx).Table(projection.CasesTable).Where("number = ?", number), "the case")
 	if err != nil || len(docs) == 0 {
-		return CaseDoc{}, err
+		return projection.CaseDoc{}, err
 	}
 	return docs[0], nil
 }

@@ -15,6 +15,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/projection"
 )
 
 // This file stores and reads filings. A filing is the form, with its title and files, with which a case was started.
@@ -129,14 +130,14 @@ func readStoredFiling(tx *gorm.DB, number string) (storedFiling, error) {
 	if secret.Valid {
 		row.key = &privateKeyRow{CaseNumber: number, Secret: secret.String, Fields: fields.String}
 	}
-	doc, err := DecodeOfCase[CaseDoc](number, body)
+	doc, err := projection.DecodeOfCase[projection.CaseDoc](number, body)
 	row.amended = doc.Amended
 	return row, err
 }
 
 // errNoFiling returns the error for a number without a filing: CodeCase, and a *damage.Error too if the case exists.
 func errNoFiling(tx *gorm.DB, number string) error {
-	_, exists, err := db.Optional[CaseRow](db.Fresh(tx).Select("number").Where("number = ?", number), "the case")
+	_, exists, err := db.Optional[projection.CaseRow](db.Fresh(tx).Select("number").Where("number = ?", number), "the case")
 	if exists {
 		return damage.Of(number, db.NotFound(CodeCase, "申请内容已丢失"))
 	}

@@ -8,6 +8,7 @@ import (
 	"gongzhi/internal/notify"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
+	"gongzhi/internal/store/projection"
 )
 
 // An irregular finding says that something which has happened broke a rule. It is stored with the command of a filing,
@@ -42,7 +43,7 @@ func (effect *commandEffect) noteIfIrregular(sent record.Command) {
 }
 
 // reportIrregular lists the case that f has just folded, and collects the messages about the entries.
-func (o *outbox) reportIrregular(f *Fold, entries []irregularEntry) error {
+func (o *outbox) reportIrregular(f *projection.Fold, entries []irregularEntry) error {
 	for _, entry := range entries {
 		for _, how := range entry.alterations {
 			f.NoteAlteration(*entry.event, how)
@@ -61,7 +62,7 @@ func (o *outbox) reportIrregular(f *Fold, entries []irregularEntry) error {
 }
 
 // noteStoredIrregular lists a case that is folded from scratch as reportIrregular has listed it.
-func noteStoredIrregular(tx *gorm.DB, f *Fold) error {
+func noteStoredIrregular(tx *gorm.DB, f *projection.Fold) error {
 	answers, err := readDoubtedAnswers(tx, f.Number)
 	for _, answer := range answers {
 		for _, how := range alterationsOf(answer.Warnings) {

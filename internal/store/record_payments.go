@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
+	"gongzhi/internal/store/projection"
 )
 
 // This file looks in new events for "warned payments": payments that went ahead despite a warning, advances whose
@@ -20,7 +21,7 @@ import (
 // about them. A rebuild of the read tables leaves them unchanged.
 
 // noteWarnedPayments examines the events that f has just folded.
-func (o *outbox) noteWarnedPayments(f *Fold, events []procedure.Event) (err error) {
+func (o *outbox) noteWarnedPayments(f *projection.Fold, events []procedure.Event) (err error) {
 	for _, e := range events {
 		switch {
 		case e.Type == procedure.TaskAnswered && !e.Actor.IsSystem():
@@ -38,7 +39,7 @@ func (o *outbox) noteWarnedPayments(f *Fold, events []procedure.Event) (err erro
 }
 
 // noteWarnedAnswer notes an answer that records a payment, if its command has doubts.
-func (o *outbox) noteWarnedAnswer(f *Fold, e procedure.Event) error {
+func (o *outbox) noteWarnedAnswer(f *projection.Fold, e procedure.Event) error {
 	var answered struct{ Task string }
 	if err := json.Unmarshal(e.Data, &answered); err != nil {
 		return err
@@ -53,7 +54,7 @@ func (o *outbox) noteWarnedAnswer(f *Fold, e procedure.Event) error {
 
 // noteWarnedCorrection notes the second transfer of a returned payment, or the new day of a first one, if its command
 // has doubts.
-func (o *outbox) noteWarnedCorrection(f *Fold, e procedure.Event) error {
+func (o *outbox) noteWarnedCorrection(f *projection.Fold, e procedure.Event) error {
 	made, _ := e.AsCorrected()
 	ids := slicex.FilterMap(made.Opinions, func(o procedure.CorrectedOpinion) (string, bool) {
 		return o.Task, o.Day != nil
@@ -79,7 +80,7 @@ func (o *outbox) noteWarnedCorrection(f *Fold, e procedure.Event) error {
 	return nil
 }
 
-func (o *outbox) noteDoubtsOfCommand(f *Fold, e procedure.Event, paid record.Task) error {
+func (o *outbox) noteDoubtsOfCommand(f *projection.Fold, e procedure.Event, paid record.Task) error {
 	command, err := commandOf(o.tx, e)
 	if err != nil && !errors.Is(err, sql.ErrNoRows) { // a restored database may lack the command
 		return err
@@ -95,7 +96,7 @@ func (o *outbox) noteDoubtsOfCommand(f *Fold, e procedure.Event, paid record.Tas
 
 // noteUnapprovedAdvance notes a case that has paid before its approval, and ends without it. The head of the
 // paying unit is told.
-func (o *outbox) noteUnapprovedAdvance(f *Fold, e procedure.Event, appended []procedure.Event) error {
+func (o *outbox) noteUnapprovedAdvance(f *projection.Fold, e procedure.Event, appended []procedure.Event) error {
 	p, err := o.reader.procedureOf(o.tx, f.Doc)
 	if p == nil || p.Definition == "" || f.Doc.State == procedure.Completed { // only a definition can pay first
 		return err
@@ -133,7 +134,7 @@ func headOfPayer(paid record.Task) []procedure.Holder {
 
 // notePaidAfterEnd notes each payment that is later than the day on which its benefit has ended, when the case is
 // completed and whenever it is corrected afterwards. The head of the paying unit is told.
-func (o *outbox) notePaidAfterEnd(f *Fold, appended []procedure.Event) error {
+func (o *outbox) notePaidAfterEnd(f *projection.Fold, appended []procedure.Event) error {
 	e, isDue := slicex.Find(appended, func(e procedure.Event) bool {
 		isCorrection := e.Type == procedure.CaseCorrected || e.Type == procedure.OpinionCorrected
 		return e.Type == procedure.CaseClosed || isCorrection
@@ -225,7 +226,7 @@ func findUnapprovedAdvance(
 
 // addWarnedPayment stores the payment of a task with the reason of warned. Its source is e, unless warned has one.
 func (o *outbox) addWarnedPayment(
-	f *Fold, e procedure.Event, paid record.Task, warned record.WarnedPayment, remark string, told []procedure.Holder,
+	f *projection.Fold, e procedure.Event, paid record.Task, warned record.WarnedPayment, remark string, told []procedure.Holder,
 ) error {
 	state, err := o.reader.caseState(o.tx, f, e)
 	if err != nil {

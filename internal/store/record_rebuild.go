@@ -11,6 +11,7 @@ import (
 	"gongzhi/internal/platform/each"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/projection"
 )
 
 // Rebuild recomputes all projections and search indexes from the events in one transaction. It blocks all appends
@@ -33,7 +34,7 @@ func (s *Store) Rebuild(ctx context.Context) (record.Rebuilt, error) {
 			return fmt.Errorf("read the cases: %w", err)
 		}
 
-		var w Rows
+		var w projection.Rows
 		for i, chain := range chains {
 			n, err := refold(tx, chain.CaseNumber, &w)
 			if err != nil {
@@ -57,7 +58,7 @@ func (s *Store) Rebuild(ctx context.Context) (record.Rebuilt, error) {
 		if err := addClerksAsHolders(tx, db.Where("TRUE")); err != nil {
 			return err
 		}
-		if err := RecomputeDeskCounts(tx); err != nil {
+		if err := projection.RecomputeDeskCounts(tx); err != nil {
 			return err
 		}
 
@@ -98,13 +99,13 @@ func (s *Store) Refold(ctx context.Context, number string) error {
 		}
 
 		for _, row := range []any{
-			&HolderRow{},
-			&TaskRow{},
-			&CopyRow{},
-			&WaitRow{},
-			&NoticeRow{},
-			&ListRow{},
-			&RegisterEntryRow{},
+			&projection.HolderRow{},
+			&projection.TaskRow{},
+			&projection.CopyRow{},
+			&projection.WaitRow{},
+			&projection.NoticeRow{},
+			&projection.ListRow{},
+			&projection.RegisterEntryRow{},
 			&formUnitRow{},
 		} {
 			if err := script.TX.Where("case_number = ?", number).Delete(row).Error; err != nil {
@@ -123,7 +124,7 @@ func (s *Store) Refold(ctx context.Context, number string) error {
 			}
 		}
 
-		var w Rows
+		var w projection.Rows
 		if _, err := refold(script.TX, number, &w); err != nil {
 			return fmt.Errorf("fold %s: %w", number, err)
 		}
@@ -156,20 +157,20 @@ func (s *Store) stopAppends(tx *gorm.DB) error {
 // dropProjections deletes the rows of all projections, except imported register entries, lists and notices.
 func (s *Store) dropProjections(tx *gorm.DB) error {
 	for _, table := range []string{
-		CasesTable, HoldersTable, AreasTable, TasksTable, CopiesTable, StagesTable, DeadlinesTable, WaitsTable,
-		SpellsTable, WordsTable, FormUnitsTable, CountsTable, AlterationsTable,
+		projection.CasesTable, projection.HoldersTable, projection.AreasTable, projection.TasksTable, projection.CopiesTable, projection.StagesTable, projection.DeadlinesTable, projection.WaitsTable,
+		projection.SpellsTable, projection.WordsTable, projection.FormUnitsTable, projection.CountsTable, projection.AlterationsTable,
 	} {
 		if err := tx.Exec("DELETE FROM " + table).Error; err != nil {
 			return fmt.Errorf("drop %s: %w", table, err)
 		}
 	}
 
-	if err := tx.Where("imported_by = ''").Delete(&RegisterEntryRow{}).Error; err != nil {
-		return fmt.Errorf("drop %s: %w", EntriesTable, err)
+	if err := tx.Where("imported_by = ''").Delete(&projection.RegisterEntryRow{}).Error; err != nil {
+		return fmt.Errorf("drop %s: %w", projection.EntriesTable, err)
 	}
 
 	// Imported lists and their notices come from no event and stay.
-	for _, row := range []any{&ListRow{}, &NoticeRow{}} {
+	for _, row := range []any{&projection.ListRow{}, &projection.NoticeRow{}} {
 		if err := tx.Where("case_number <> ?", "").Delete(row).Error; err != nil {
 			return fmt.Errorf("drop what was published: %w", err)
 		}
@@ -179,7 +180,7 @@ func (s *Store) dropProjections(tx *gorm.DB) error {
 }
 
 // refold folds all events of a case from scratch, adds the resulting rows to w, and returns how many events it folded.
-func refold(tx *gorm.DB, number string, w *Rows) (int64, error) {
+func refold(tx *gorm.DB, number string, w *projection.Rows) (int64, error) {
 	f, err := foldFromScratch(tx, number)
 	if err != nil {
 		return 0, err
@@ -191,12 +192,12 @@ func refold(tx *gorm.DB, number string, w *Rows) (int64, error) {
 }
 
 // foldFromScratch returns the fold of all events of a case.
-func foldFromScratch(tx *gorm.DB, number string) (*Fold, error) {
+func foldFromScratch(tx *gorm.DB, number string) (*projection.Fold, error) {
 	list, err := db.List(tx.Where("case_number = ?", number).Order("seq"), "events", eventRow.event)
 	if err != nil {
 		return nil, err
 	}
-	f, err := NewFold(Stored{}, number)
+	f, err := projection.NewFold(projection.Stored{}, number)
 	if err != nil {
 		return nil, err
 	}
@@ -204,10 +205,10 @@ func foldFromScratch(tx *gorm.DB, number string) (*Fold, error) {
 }
 
 // refoldInBatches folds cases from scratch, and passes the rows of each batch to save, in one transaction for each.
-func (s *Store) refoldInBatches(ctx context.Context, numbers []string, save func(*gorm.DB, Rows) error) error {
+func (s *Store) refoldInBatches(ctx context.Context, numbers []string, save func(*gorm.DB, projection.Rows) error) error {
 	for part := range slices.Chunk(numbers, indexBatch) {
 		err := s.db.Transaction(ctx, func(tx *gorm.DB) error {
-			var w Rows
+			var w projection.Rows
 			for _, number := range part {
 				if _, err := refold(tx, number, &w); err != nil {
 					return fmt.Errorf("fold %s: %w", number, err)

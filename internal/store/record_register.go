@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/projection"
 	"gongzhi/rules/identity"
 )
 
@@ -40,7 +41,7 @@ func (s *Store) completeRegisterEntry(tx *gorm.DB, e *procedure.Event, before []
 
 	values := map[string]json.RawMessage{}
 	for _, c := range p.Columns {
-		if v := form[c.Field]; !c.Private && NormalValue(v) != "" {
+		if v := form[c.Field]; !c.Private && projection.NormalValue(v) != "" {
 			values[c.Field] = v
 		}
 	}
@@ -50,7 +51,7 @@ func (s *Store) completeRegisterEntry(tx *gorm.DB, e *procedure.Event, before []
 		if err != nil {
 			return err
 		}
-		values[KeyMember] = digest(number)
+		values[projection.KeyMember] = digest(number)
 	} else if err := s.keepErasedKey(tx, e.Case, p, values); err != nil {
 		return err
 	}
@@ -137,12 +138,12 @@ func (s *Store) keyDigester(tx *gorm.DB, register string) (func(number string) j
 // users who see an entry's case can read the entry. It is safe to repeat, and to run from several processes at once.
 func (s *Store) UpgradeRegisters(ctx context.Context) error {
 	var numbers []string
-	err := s.db.Read(ctx).Table(EntriesTable).
+	err := s.db.Read(ctx).Table(projection.EntriesTable).
 		Where("readers = ''").
 		Distinct().Order("case_number").
 		Pluck("case_number", &numbers).Error
 	if err != nil {
 		return fmt.Errorf("look for register entries without readers: %w", err)
 	}
-	return s.refoldInBatches(ctx, numbers, func(tx *gorm.DB, w Rows) error { return SaveEntries(tx, w.Entries) })
+	return s.refoldInBatches(ctx, numbers, func(tx *gorm.DB, w projection.Rows) error { return projection.SaveEntries(tx, w.Entries) })
 }

@@ -11,6 +11,7 @@ import (
 	"gongzhi/internal/procedure/blocks"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/projection"
 )
 
 // completeEvents adds to new events, before they are hashed, the data that does not pass through the workflow: merged
@@ -72,7 +73,7 @@ func (s *Store) intakeOf(tx *gorm.DB, number string, before []procedure.Event) (
 // writes that work.
 func (s *Store) completeListEntry(tx *gorm.DB, e *procedure.Event, before []procedure.Event) error {
 	var p procedure.Published
-	isOwn := func(c procedure.ListChange) bool { return WritesOwnItem(c, e.Case) }
+	isOwn := func(c procedure.ListChange) bool { return projection.WritesOwnItem(c, e.Case) }
 	if json.Unmarshal(e.Data, &p) != nil || !slices.ContainsFunc(p.Changes, isOwn) {
 		return nil
 	}
@@ -98,7 +99,7 @@ func (s *Store) completeListEntry(tx *gorm.DB, e *procedure.Event, before []proc
 		return err
 	}
 
-	err = tx.Table(CasesTable).
+	err = tx.Table(projection.CasesTable).
 		Select("coalesce(successor.name, units.name)").
 		Joins("JOIN units ON units.code = cases.unit").
 		Joins("LEFT JOIN units AS successor ON successor.code = units.merged_into").

@@ -13,6 +13,8 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/projection"
+	"gongzhi/internal/store/unittable"
 	"gongzhi/internal/store/visibility"
 )
 
@@ -130,7 +132,7 @@ func (r *Reader) Registers(
 
 // filterRegisterRows returns the query for the rows that match a filter, with the columns of registerRowsBefore.
 func (r *Reader) filterRegisterRows(tx *gorm.DB, f record.RegisterFilter) (*gorm.DB, error) {
-	chosen := InSubtree("unit", f.Unit)
+	chosen := unittable.InSubtree("unit", f.Unit)
 	if f.ID != "" {
 		chosen = chosen.And(db.Where("row_id = ?", f.ID))
 	}
@@ -195,12 +197,12 @@ func (r *Reader) RegisterRows(
 		return page, err
 	}
 
-	var found []RegisterEntryRow
+	var found []projection.RegisterEntryRow
 	if err := q.Select("row_id, at").Scan(&found).Error; err != nil {
 		return page, fmt.Errorf("read the register: %w", err)
 	}
-	found, page.Next = db.Cut(order, found, limit, func(e RegisterEntryRow) (int64, string) { return e.At, e.RowID })
-	ids := db.Map(found, func(e RegisterEntryRow) string { return e.RowID })
+	found, page.Next = db.Cut(order, found, limit, func(e projection.RegisterEntryRow) (int64, string) { return e.At, e.RowID })
+	ids := db.Map(found, func(e projection.RegisterEntryRow) string { return e.RowID })
 	if page.Items, err = assembleRegisterRows(queryReadableEntries(tx, f.Reader), ids); err != nil {
 		return page, err
 	}
@@ -217,7 +219,7 @@ func assembleRegisterRows(q *gorm.DB, ids []string) ([]record.RegisterRow, error
 	if len(ids) == 0 {
 		return nil, nil
 	}
-	var entries []RegisterEntryRow
+	var entries []projection.RegisterEntryRow
 	if err := q.Where("row_id IN ?", db.Padded(ids)).Order(entryOrder).Find(&entries).Error; err != nil {
 		return nil, fmt.Errorf("read the entries of a register: %w", err)
 	}
@@ -237,9 +239,9 @@ func fillCaseTitles(tx *gorm.DB, s record.Scope, ids []string, rows []record.Reg
 		return nil
 	}
 
-	q := db.Fresh(tx).Table(CasesTable).
+	q := db.Fresh(tx).Table(projection.CasesTable).
 		Where("number IN (SELECT case_number FROM register_entries WHERE row_id IN ?)", db.Padded(ids))
-	cases, err := readCaseMap(visibility.LimitToScope(q, s, CasesTable, "number"))
+	cases, err := readCaseMap(visibility.LimitToScope(q, s, projection.CasesTable, "number"))
 	if err != nil {
 		return err
 	}
@@ -257,7 +259,7 @@ func fillCaseTitles(tx *gorm.DB, s record.Scope, ids []string, rows []record.Reg
 
 // readCaseMap returns the cases of a query on their table, by number.
 func readCaseMap(q *gorm.DB) (map[string]record.Case, error) {
-	list, err := ListOfCases[record.Case](WithBodies(q), "the cases")
+	list, err := projection.ListOfCases[record.Case](projection.WithBodies(q), "the cases")
 	err = damage.Skip(q.Statement.Context, err)
 	return slicex.Index(list, func(c record.Case) (string, record.Case) { return c.Number, c }), err
 }
@@ -274,7 +276,7 @@ func (r *Reader) RegisterNames(
 	}
 
 	tx := r.db.Read(ctx)
-	var found []RegisterEntryRow
+	var found []projection.RegisterEntryRow
 	q := namedEntries(tx, reader).Select("name_id, max(CASE WHEN unit = ? THEN 1 ELSE 0 END) AS own", unit).
 		Where("district = ? AND register = ?", district, register)
 
@@ -311,8 +313,8 @@ func namedEntries(tx *gorm.DB, reader record.RegisterReader) *gorm.DB {
 }
 
 // newestEntry returns unit's newest readable entry with nameID, or else the district's newest, or else the zero value.
-func newestEntry(tx *gorm.DB, reader record.RegisterReader, district, unit, nameID string) (RegisterEntryRow, error) {
-	var e RegisterEntryRow
+func newestEntry(tx *gorm.DB, reader record.RegisterReader, district, unit, nameID string) (projection.RegisterEntryRow, error) {
+	var e projection.RegisterEntryRow
 	result := namedEntries(tx, reader).
 		Select("*, CASE WHEN unit = ? THEN 1 ELSE 0 END AS own", unit).
 		Where("name_id = ? AND district = ?", nameID, district).

@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/projection"
 )
 
 // This file stores rows that are imported from a file into a register (台账, a table that cases fill). Each is stored
@@ -83,7 +84,7 @@ func (s *Store) newKeyAdder(
 	return func(row record.ImportedRow) map[string]json.RawMessage {
 		values := maps.Clone(row.Values)
 		if number := normalizeDocumentNumber(row.Number); number != "" {
-			values[KeyMember] = digest(number)
+			values[projection.KeyMember] = digest(number)
 		}
 		return values
 	}, err
@@ -98,15 +99,15 @@ func (s *Store) RowIdentifier(
 		keyed, err := s.newKeyAdder(tx, p)
 		identify = func(row record.ImportedRow) string {
 			values := keyed(row)
-			if p.Key != procedure.KeyName && values[KeyMember] == nil {
+			if p.Key != procedure.KeyName && values[projection.KeyMember] == nil {
 				return ""
 			}
-			return RegisterEntryRow{
+			return projection.RegisterEntryRow{
 				District: district,
 				Register: p.Register,
 				Unit:     row.Unit,
-				RowKey:   RowKey(p, "", values),
-				Name:     NormalValue(values[p.Columns[0].Field]),
+				RowKey:   projection.RowKey(p, "", values),
+				Name:     projection.NormalValue(values[p.Columns[0].Field]),
 			}.ComputeRowID()
 		}
 		return err
@@ -163,9 +164,9 @@ func (s *Store) ImportRegister(
 			return err
 		}
 
-		entries := make([]RegisterEntryRow, len(rows))
+		entries := make([]projection.RegisterEntryRow, len(rows))
 		for n, row := range rows {
-			entries[n] = RegisterEntryRow{
+			entries[n] = projection.RegisterEntryRow{
 				CaseNumber: head.ID,
 				Seq:        int64(n + 1),
 				District:   district,
@@ -179,7 +180,7 @@ func (s *Store) ImportRegister(
 			}
 		}
 
-		if err := SaveEntries(tx, entries); err != nil {
+		if err := projection.SaveEntries(tx, entries); err != nil {
 			return err
 		}
 		return head.audit(tx, "导入台账", AppendChange(nil, "条数", "", strconv.Itoa(head.Entries)))
@@ -199,7 +200,7 @@ func (s *Store) WithdrawRegisterImport(ctx context.Context, id, by string, at ti
 		if err := tx.Where("id = ?", id).Take(&head).Error; err != nil {
 			return fmt.Errorf("read the import: %w", err)
 		}
-		if err := tx.Where("case_number = ?", id).Delete(&RegisterEntryRow{}).Error; err != nil {
+		if err := tx.Where("case_number = ?", id).Delete(&projection.RegisterEntryRow{}).Error; err != nil {
 			return fmt.Errorf("delete the imported entries: %w", err)
 		}
 		return head.audit(tx, "撤回台账导入", AppendChange(nil, "条数", strconv.Itoa(head.Entries), ""))

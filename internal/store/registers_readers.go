@@ -6,6 +6,7 @@ import (
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/projection"
 	"gongzhi/internal/store/visibility"
 )
 
@@ -17,7 +18,7 @@ import (
 func readableEntries(r record.RegisterReader, table string) db.Condition {
 	list := []db.Condition{db.Where(table+".readers = ?", string(procedure.ReadersDistrict))}
 	if len(r.Scope) > 0 {
-		c := visibility.To(r.Scope, CasesTable, "number")
+		c := visibility.To(r.Scope, projection.CasesTable, "number")
 		list = append(list, db.Where(
 			"EXISTS (SELECT 1 FROM cases WHERE cases.number = "+table+".case_number AND "+c.SQL()+")", c.Args()...,
 		))
@@ -32,6 +33,6 @@ func readableEntries(r record.RegisterReader, table string) db.Condition {
 }
 
 func queryReadableEntries(tx *gorm.DB, r record.RegisterReader) *gorm.DB {
-	c := readableEntries(r, EntriesTable)
-	return db.Fresh(tx).Table(EntriesTable).Where(c.SQL(), c.Args()...)
+	c := readableEntries(r, projection.EntriesTable)
+	return db.Fresh(tx).Table(projection.EntriesTable).Where(c.SQL(), c.Args()...)
 }

@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/projection"
 )
 
 // This file has the queries of the performance report (效能报表). It counts the tasks and waits that ended in a period
@@ -46,13 +47,13 @@ func (r *Reader) SpellSums(
 
 	c := spellsMatching(s, f)
 	w := newWorkdays(cal, f.From.AddDays(-numberedDaysBack), f.To)
-	first := DayNumber(w.first)
+	first := projection.DayNumber(w.first)
 	text, args := spellsSQLite, []any{first, w.fixedWidthText(), first, w.fixedWidthText(), first}
 	if r.db.Postgres() {
 		text, args = spellsPostgres, []any{w.postgresArray(), first - 1, first - 1} // arrays begin with 1
 	}
 
-	args = append(append(args, DayNumber(f.From), DayNumber(f.To)), c.Args()...)
+	args = append(append(args, projection.DayNumber(f.From), projection.DayNumber(f.To)), c.Args()...)
 	var sums []record.SpellSum
 	err := r.db.ReadWithCustomPlan(ctx, func(tx *gorm.DB) error {
 		return db.Each(tx, func(rows *sql.Rows) error {
@@ -82,7 +83,7 @@ func (r *Reader) SpellCases(ctx context.Context, s record.Scope, f record.SpellF
 			},
 			"SELECT kind, count(DISTINCT case_number) FROM spells WHERE what = 'task' AND closed >= ? AND closed <= ? AND "+
 				c.SQL()+" GROUP BY kind",
-			append([]any{DayNumber(f.From), DayNumber(f.To)}, c.Args()...),
+			append([]any{projection.DayNumber(f.From), projection.DayNumber(f.To)}, c.Args()...),
 		)
 	})
 
@@ -113,7 +114,7 @@ const (
 			CASE WHEN days IS NULL OR stood <> '' THEN opened || '-' || closed || ' ' || stood ELSE '' END AS odd,
 			count(*), count(CASE WHEN dated THEN 1 END), count(CASE WHEN late THEN 1 END), count(CASE WHEN silent THEN 1 END),
 			count(CASE WHEN returned THEN 1 END), count(CASE WHEN card = 'yellow' THEN 1 END), count(CASE WHEN card = 'red' THEN 1 END),
-			count(CASE WHEN card = '` + BackfilledCard + `' THEN 1 END)
+			count(CASE WHEN card = '` + projection.BackfilledCard + `' THEN 1 END)
 		FROM counted GROUP BY 1, 2, 3, 4, 5, 6`
 )
 
@@ -203,5 +204,5 @@ func (w workdays) countUnpausedDays(odd string) (int, error) {
 
 // countBetween counts the working days in (after, through]. Both are day numbers: see dayNumber.
 func (w workdays) countBetween(after, through int64) int {
-	return w.cal.WorkdaysBetween(Epoch.AddDays(int(after)), Epoch.AddDays(int(through)))
+	return w.cal.WorkdaysBetween(projection.Epoch.AddDays(int(after)), projection.Epoch.AddDays(int(through)))
 }

@@ -9,6 +9,8 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/projection"
+	"gongzhi/internal/store/unittable"
 	"gongzhi/internal/store/visibility"
 )
 
@@ -49,17 +51,17 @@ func isOverseenWork(s record.Scope, column, ofKinds, unit string) db.Condition {
 			list = append(list, db.Either(belowPaths(column, g.Paths)).And(db.Where(ofKinds, g.Kinds)))
 		}
 	}
-	return db.Either(list).And(InSubtree(column, unit))
+	return db.Either(list).And(unittable.InSubtree(column, unit))
 }
 
 func inOverseenSubtree(s record.Scope, column, unit string) db.Condition {
-	return inOverseenUnits(s, column).And(InSubtree(column, unit))
+	return inOverseenUnits(s, column).And(unittable.InSubtree(column, unit))
 }
 
 // onBoardOf selects the tasks that a scope's deadline board has for a unit: those that it oversees, except in cases
 // that are confined to others.
 func onBoardOf(s record.Scope, unit string) db.Condition {
-	away := visibility.IsConfinedAway(s, TasksTable, "case_number")
+	away := visibility.IsConfinedAway(s, projection.TasksTable, "case_number")
 	return isOwnWork(s, "holder_unit", "tasks.case_number", unit).And(db.Where("NOT ("+away.SQL()+")", away.Args()...))
 }
 
@@ -96,11 +98,11 @@ func (r *Reader) DueTasks(ctx context.Context, s record.Scope, f record.DueFilte
 		c = c.And(db.Where("holder_unit = ?", f.Holder))
 	}
 	o := db.Ascending("board."+f.Column, "due", "id")
-	var rows []TaskRow
+	var rows []projection.TaskRow
 
 	err = r.db.ReadWithCustomPlan(ctx, func(tx *gorm.DB) error {
 		rows, page.Next, err = db.ReadPage(o, tx.Where("open").Where(c.SQL(), c.Args()...), f.After, f.Limit,
-			func(t TaskRow) (int64, string) { return t.Due, t.ID })
+			func(t projection.TaskRow) (int64, string) { return t.Due, t.ID })
 		return err
 	})
 	if err != nil {

@@ -15,6 +15,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/projection"
 	"gongzhi/internal/store/visibility"
 )
 
@@ -26,9 +27,9 @@ func (r *Reader) Overview(ctx context.Context, s record.Scope, f record.Overview
 		Parts: map[string]record.CaseCount{},
 		Ended: map[procedure.Kind]int{},
 	}
-	visible := visibility.To(s, CasesTable, "number")
+	visible := visibility.To(s, projection.CasesTable, "number")
 	chosen := visible.And(concerningUnit(f.Area))
-	var late []CaseRow
+	var late []projection.CaseRow
 
 	err := r.db.ReadWithCustomPlan(ctx, func(tx *gorm.DB) error {
 		if r.db.Postgres() { // starting its parallel workers takes longer than these queries
@@ -71,7 +72,7 @@ type heldCase struct {
 // readHeldCases returns the work for which the scope's units in f.Area answer, in the open cases that it sees.
 func (r *Reader) readHeldCases(tx *gorm.DB, s record.Scope, f record.OverviewFilter) ([]heldCase, error) {
 	work, streets := r.heldWork(f.Now, record.FocusLate, record.FocusSoon, record.FocusStuck), unitsOfStreets()
-	own, visible := isOwnWork(s, "work.unit", "work.case_number", f.Area), visibility.To(s, CasesTable, "number")
+	own, visible := isOwnWork(s, "work.unit", "work.case_number", f.Area), visibility.To(s, projection.CasesTable, "number")
 	grouped := db.Where(`SELECT work.case_number, work.cause, coalesce(streets.street, '') AS street,
 			min(work.due) AS due, count(*) AS items
 		FROM (`+work.SQL()+`) AS work LEFT JOIN `+streets.SQL()+` AS streets ON streets.unit = work.unit
@@ -132,7 +133,7 @@ func countHeldCases(held []heldCase, f record.OverviewFilter, o *record.Overview
 }
 
 // readLongestOverdue returns the n cases whose late work in held was due first, in that order.
-func readLongestOverdue(tx *gorm.DB, held []heldCase, n int) ([]CaseRow, error) {
+func readLongestOverdue(tx *gorm.DB, held []heldCase, n int) ([]projection.CaseRow, error) {
 	late := slicex.Filter(held, func(h heldCase) bool { return h.focus == record.FocusLate })
 	slices.SortFunc(late, func(a, b heldCase) int {
 		return cmp.Or(cmp.Compare(a.due, b.due), cmp.Compare(a.number, b.number))
@@ -148,9 +149,9 @@ func readLongestOverdue(tx *gorm.DB, held []heldCase, n int) ([]CaseRow, error) 
 		return nil, nil
 	}
 
-	var rows []CaseRow
+	var rows []projection.CaseRow
 	err := db.Fresh(tx).Where("number IN ?", numbers).Find(&rows).Error
-	slices.SortFunc(rows, func(a, b CaseRow) int {
+	slices.SortFunc(rows, func(a, b projection.CaseRow) int {
 		return slices.Index(numbers, a.Number) - slices.Index(numbers, b.Number)
 	})
 	return rows, err
@@ -173,7 +174,7 @@ func (r *Reader) countSegments(tx *gorm.DB, c db.Condition, f record.OverviewFil
 		N, Departments int
 	}
 
-	err = db.Fresh(tx).Table(CasesTable).
+	err = db.Fresh(tx).Table(projection.CasesTable).
 		Select("cases.kind, ? AS segment, count(*) AS n, count(CASE WHEN ? THEN 1 END) AS departments",
 			segment, gorm.Expr(ofDepartments.SQL(), ofDepartments.Args()...)).
 		Where("cases.open = TRUE").
@@ -207,7 +208,7 @@ func countParts(tx *gorm.DB, c db.Condition, f record.OverviewFilter, o *record.
 		N    int
 	}
 
-	err := db.Fresh(tx).Table(CasesTable).
+	err := db.Fresh(tx).Table(projection.CasesTable).
 		Joins("CROSS JOIN units AS part").
 		Select("part.code, count(*) AS n").
 		Where(c.SQL(), c.Args()...).
@@ -251,8 +252,8 @@ func (r *Reader) countEnded(tx *gorm.DB, c db.Condition, f record.OverviewFilter
 // units answer, as in comingWork. It merges a case's lines that are equal.
 func (r *Reader) readAgenda(tx *gorm.DB, s record.Scope, f record.OverviewFilter, o *record.Overview) error {
 	from, to := soonBounds(f.Now)
-	seen := visibility.To(s, CasesTable, "number")
-	visible := db.Fresh(tx).Table(CasesTable).
+	seen := visibility.To(s, projection.CasesTable, "number")
+	visible := db.Fresh(tx).Table(projection.CasesTable).
 		Select("coalesce(?, ?)", r.db.BodyMember("title"), damage.Title).
 		Where("cases.number = coming.case_number AND cases.open = TRUE AND "+r.isRunning("coming.case_number")).
 		Where(seen.SQL(), seen.Args()...)

@@ -14,6 +14,8 @@ import (
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/projection"
+	"gongzhi/internal/store/unittable"
 	"gongzhi/internal/store/visibility"
 )
 
@@ -26,9 +28,9 @@ func (r *Reader) CaseHeads(
 	ctx context.Context, s record.Scope, kind procedure.Kind, since time.Time,
 ) ([]record.CaseHead, error) {
 	const columns = "SELECT number, (SELECT hash FROM chains WHERE case_number = cases.number), " + isSettled + " FROM "
-	visible := visibility.To(s, CasesTable, "number")
+	visible := visibility.To(s, projection.CasesTable, "number")
 	open := db.Where(
-		columns+CasesTable+r.db.IndexedBy("cases_open_kind")+" WHERE open = TRUE AND kind = ?",
+		columns+projection.CasesTable+r.db.IndexedBy("cases_open_kind")+" WHERE open = TRUE AND kind = ?",
 		string(kind),
 	)
 	closed := db.Where(columns+r.closedCasesTable()+" WHERE open = FALSE AND kind = ? AND changed_at >= ?",
@@ -88,7 +90,7 @@ func (p progressReader) readCases(numbers []string) (amendments []db.Condition, 
 		if err := rows.Scan(&number, &body); err != nil {
 			return err
 		}
-		c, caseErr := p.decodeCase(number, body, UnitRow{})
+		c, caseErr := p.decodeCase(number, body, unittable.UnitRow{})
 		doc, docErr := db.Decode[struct{ Amended []int64 }](body)
 		isDamaged := caseErr != nil || docErr != nil
 		if isDamaged {
@@ -125,9 +127,9 @@ func (p progressReader) readForms(numbers []string, amendments []db.Condition) e
 func (p progressReader) readTasks(numbers, stages []string) error {
 	wanted := []db.Condition{db.Where("open = TRUE")}
 	for _, stage := range stages {
-		wanted = append(wanted, MentionsStage(stage))
+		wanted = append(wanted, projection.MentionsStage(stage))
 	}
-	table := TasksTable + p.db.IndexedBy("tasks_case")
+	table := projection.TasksTable + p.db.IndexedBy("tasks_case")
 	query := db.Where("SELECT case_number, body FROM "+table+" WHERE case_number IN ?", numbers).And(db.Either(wanted))
 
 	inOrder := db.Where(query.SQL()+" ORDER BY case_number, opened_seq", query.Args()...)

@@ -9,6 +9,7 @@ import (
 	"gongzhi/internal/personal"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/projection"
 )
 
 // This file tracks the retention periods of a case's personal data, such as the names on its roll (list of voters). The
@@ -142,7 +143,7 @@ func (s *Store) HoldRoll(ctx context.Context, number string, held bool, h person
 // lockRoll locks a case against concurrent holds and erasures of its roll, and returns an audit entry for the
 // caller to complete.
 func lockRoll(tx *gorm.DB, number string) (record.AuditEntry, error) {
-	var row CaseRow
+	var row projection.CaseRow
 	if err := db.ForUpdate(tx).Where("number = ?", number).Take(&row).Error; err != nil {
 		return record.AuditEntry{}, fmt.Errorf("lock the case of a roll: %w", err)
 	}

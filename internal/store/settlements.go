@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/slicex"
 	"gongzhi/internal/store/db"
 	"gongzhi/internal/store/jsonlike"
+	"gongzhi/internal/store/projection"
 )
 
 // A case that was withdrawn or terminated may still owe money. This file stores settlements, which record that such a
@@ -36,7 +37,7 @@ func (r *Reader) UnsettledCases(ctx context.Context, kinds []procedure.Kind, uni
 	if len(kinds) == 0 {
 		return nil, nil
 	}
-	table := CasesTable + r.db.IndexedBy("cases_may_owe") // SQLite would read all cases of the units
+	table := projection.CasesTable + r.db.IndexedBy("cases_may_owe") // SQLite would read all cases of the units
 	q := r.db.Read(ctx).Table(table).
 		Where("state IN ('withdrawn', 'cancelled', 'terminated') AND debtless_at <> changed_at AND kind IN ?", kinds).
 		Where("NOT " + isSettled).
@@ -44,7 +45,7 @@ func (r *Reader) UnsettledCases(ctx context.Context, kinds []procedure.Kind, uni
 	if units != nil {
 		q = q.Where("unit IN ?", units)
 	}
-	return ListOfCases[record.Case](q.Select("number AS case_number, body"), "the unsettled cases")
+	return projection.ListOfCases[record.Case](q.Select("number AS case_number, body"), "the unsettled cases")
 }
 
 // debtlessBatch is how many cases one transaction marks, so that other writers wait only briefly.

@@ -13,10 +13,12 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/projection"
+	"gongzhi/internal/store/unittable"
 )
 
-func newUnitRow(u record.Unit) (row UnitRow, err error) {
-	row = UnitRow{
+func newUnitRow(u record.Unit) (row unittable.UnitRow, err error) {
+	row = unittable.UnitRow{
 		Code:       u.Code,
 		Name:       u.Name,
 		OwnName:    u.OwnName,
@@ -56,7 +58,7 @@ func (s *Store) PutUnit(tx *gorm.DB, u record.Unit, once bool) error {
 	if err != nil {
 		return err
 	}
-	var old UnitRow
+	var old unittable.UnitRow
 	if err := tx.Where("code = ?", u.Code).Limit(1).Find(&old).Error; err != nil {
 		return fmt.Errorf("read the unit: %w", err)
 	}
@@ -83,13 +85,13 @@ func (s *Store) PutUnit(tx *gorm.DB, u record.Unit, once bool) error {
 	}
 
 	if old.Path != u.Path {
-		if err := RecomputeAreas(tx, u.Code); err != nil {
+		if err := projection.RecomputeAreas(tx, u.Code); err != nil {
 			return err
 		}
 	}
 
 	var namesakes int64
-	err = tx.Model(&UnitRow{}).
+	err = tx.Model(&unittable.UnitRow{}).
 		Where("district = ? AND (name = ? OR own_name = ?)", row.District, row.PlainName(), row.PlainName()).
 		Count(&namesakes).Error
 	if err != nil {
@@ -191,7 +193,7 @@ func (s *Store) editTree(tx *gorm.DB, edit func(record.Tree) error) (before, aft
 		}
 	}
 
-	return before, after, RecomputeAreas(tx, moved...)
+	return before, after, projection.RecomputeAreas(tx, moved...)
 }
 
 // CaseTime returns the case time of the request that a transaction serves, or the engine time if its context
@@ -207,13 +209,13 @@ func (s *Store) CaseTime(tx *gorm.DB) time.Time {
 func (r *Reader) Units(ctx context.Context) ([]record.Unit, error) { return readUnits(r.db.Read(ctx)) }
 
 func readUnits(q *gorm.DB) ([]record.Unit, error) {
-	return db.List(q.Order("path"), "units", UnitRow.Unit)
+	return db.List(q.Order("path"), "units", unittable.UnitRow.Unit)
 }
 
 // Unit returns the unit with a code, and refuses with CodeUnit if there is none.
 func (r *Reader) Unit(ctx context.Context, code string) (record.Unit, error) {
 	return db.Get(r.db.Read(ctx).Where("code = ?", code), "the unit", db.NotFound(CodeUnit, "单位 %.40q 不存在", code),
-		UnitRow.Unit)
+		unittable.UnitRow.Unit)
 }
 
 // inDistrict selects the rows whose column names a district, or a street that was its own district and has joined that
@@ -230,7 +232,7 @@ func inDistrict(column, district string) db.Condition {
 
 // auditUnitRows audits a new unit, or a change of its name, level, parent or state. It writes nothing if none of
 // these has changed.
-func auditUnitRows(tx *gorm.DB, old, now UnitRow) error {
+func auditUnitRows(tx *gorm.DB, old, now unittable.UnitRow) error {
 	d := record.AuditEntry{Kind: record.AuditUnit, What: "修改单位", Thing: now.Code, Name: now.Name, Area: now.Path}
 	if old.Code == "" {
 		d.What = "新建单位"
@@ -256,7 +258,7 @@ func EnabledLabel(disabled bool) string {
 // formerPaths returns the paths that the units under area had before each move or renaming, so it may
 // include present paths.
 func formerPaths(tx *gorm.DB, area string) (paths []string, err error) {
-	units, err := readUnits(db.Fresh(tx).Where("former <> '' AND code IN (?)", UnitsUnderPath(tx, area)))
+	units, err := readUnits(db.Fresh(tx).Where("former <> '' AND code IN (?)", unittable.UnitsUnderPath(tx, area)))
 	for _, u := range units {
 		for _, f := range u.Former {
 			paths = append(paths, f.Path)

@@ -9,13 +9,14 @@ import (
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/projection"
 )
 
 // JoinList merges the list of community work of a street that joins a district. A district without a list takes over
 // the street's. Otherwise the work that the street's cases have admitted is added to the district's list. The street's
 // running cases then publish to that list (see ListOwner). It may refuse: see requireNoRevision.
 func JoinList(o *Reorganiser) error {
-	var own, theirs []ListRow
+	var own, theirs []projection.ListRow
 	if err := o.TX.Where("district = ?", o.Unit).Order("year, n").Find(&own).Error; err != nil {
 		return err
 	}
@@ -51,7 +52,7 @@ func JoinList(o *Reorganiser) error {
 // mean other items in the district's list.
 func (o *Reorganiser) requireNoRevision() error {
 	var numbers []string
-	err := o.TX.Table(CasesTable).
+	err := o.TX.Table(projection.CasesTable).
 		Where("open = ? AND kind = ? AND unit IN ?", true, "revision", o.Moved).
 		Order("number").
 		Pluck("number", &numbers).Error
@@ -68,7 +69,7 @@ func (o *Reorganiser) requireNoRevision() error {
 
 // adoptList continues the street's list as the district's. Items keep their numbers, and versions count on from the
 // street's newest, so that no later item gets one of those numbers.
-func (o *Reorganiser) adoptList(newest ListRow, items []procedure.ListItem) error {
+func (o *Reorganiser) adoptList(newest projection.ListRow, items []procedure.ListItem) error {
 	v, err := o.allocateListVersion(newest, "沿用"+o.Before[o.Unit].Name+"的清单")
 	if err != nil {
 		return err
@@ -81,7 +82,7 @@ func (o *Reorganiser) adoptList(newest ListRow, items []procedure.ListItem) erro
 // addAdmittedWork publishes a new version of the district's list, with the unexpired admitted work among the
 // street's items added under new numbers. theirs are the district's versions, oldest first. It publishes nothing if
 // there is no such work.
-func (o *Reorganiser) addAdmittedWork(theirs []ListRow, items []procedure.ListItem) error {
+func (o *Reorganiser) addAdmittedWork(theirs []projection.ListRow, items []procedure.ListItem) error {
 	o.AddEffect("以后用区里的清单。")
 	items = slices.DeleteFunc(items, func(it procedure.ListItem) bool {
 		return it.Case == "" || (it.ValidUntil != "" && it.ValidUntil < o.Day.String())
@@ -101,7 +102,7 @@ func (o *Reorganiser) addAdmittedWork(theirs []ListRow, items []procedure.ListIt
 
 	var titles []string
 	for i, it := range items {
-		it.No = ItemNumber(v.Version, i+1)
+		it.No = projection.ItemNumber(v.Version, i+1)
 		v.Items, titles = append(v.Items, it), append(titles, it.Title)
 	}
 
@@ -112,7 +113,7 @@ func (o *Reorganiser) addAdmittedWork(theirs []ListRow, items []procedure.ListIt
 
 // allocateListVersion allocates and returns a new version of the district's list, without items, numbered
 // higher than after.
-func (o *Reorganiser) allocateListVersion(after ListRow, why string) (record.ListVersion, error) {
+func (o *Reorganiser) allocateListVersion(after projection.ListRow, why string) (record.ListVersion, error) {
 	now := o.store.CaseTime(o.TX)
 	year := max(calendar.DateOf(now).Year, after.Year)
 	n, err := NextCounterValue(o.TX, o.To, listCounter, year)
@@ -122,7 +123,7 @@ func (o *Reorganiser) allocateListVersion(after ListRow, why string) (record.Lis
 	by, _ := record.AuditActorOf(o.TX.Statement.Context)
 	return record.ListVersion{
 		District:  o.To,
-		Version:   FormatListVersion(year, int(n)),
+		Version:   projection.FormatListVersion(year, int(n)),
 		Why:       why,
 		By:        by.By.Name,
 		Published: now,

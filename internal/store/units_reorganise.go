@@ -14,6 +14,8 @@ import (
 	"gongzhi/internal/slicex"
 	"gongzhi/internal/store/db"
 	"gongzhi/internal/store/jsonlike"
+	"gongzhi/internal/store/projection"
+	"gongzhi/internal/store/unittable"
 )
 
 // Reorganiser is one Reorganisation in progress. Each store has steps that change its tables and describe the effects.
@@ -67,7 +69,7 @@ func (o *Reorganiser) requireOwnArea(t record.Tree) error {
 	}
 
 	var posts int64
-	if err := o.TX.Table("posts").Where("unit IN (?)", UnitsUnderPath(o.TX, to.Path)).Count(&posts).Error; err != nil {
+	if err := o.TX.Table("posts").Where("unit IN (?)", unittable.UnitsUnderPath(o.TX, to.Path)).Count(&posts).Error; err != nil {
 		return fmt.Errorf("count the posts of the district: %w", err)
 	}
 	if u.IsStandaloneStreet() && to.Level == procedure.District && posts == 0 {
@@ -127,14 +129,14 @@ func DescribeNewDistrict(o *Reorganiser) error {
 // DescribeCases adds to a reorganisation's effects what becomes of the running cases and open tasks.
 func DescribeCases(o *Reorganiser) error {
 	var running, tasks int64
-	err := o.TX.Table(CasesTable).
+	err := o.TX.Table(projection.CasesTable).
 		Where("open = ? AND number IN (SELECT case_number FROM case_holders WHERE unit IN ?)", true, o.Moved).
 		Count(&running).Error
 	if err != nil {
 		return fmt.Errorf("count the work of the unit: %w", err)
 	}
 
-	err = o.TX.Table(TasksTable).Where("open = ? AND holder_unit = ?", true, o.Unit).Count(&tasks).Error
+	err = o.TX.Table(projection.TasksTable).Where("open = ? AND holder_unit = ?", true, o.Unit).Count(&tasks).Error
 	if err != nil {
 		return fmt.Errorf("count the work of the unit: %w", err)
 	}
@@ -163,15 +165,15 @@ func DescribeCases(o *Reorganiser) error {
 // MoveRegisters saves the moved units' register entries again, so that each is filed under its unit's present
 // district and successor.
 func MoveRegisters(o *Reorganiser) error {
-	var entries []RegisterEntryRow
+	var entries []projection.RegisterEntryRow
 	if err := o.TX.Where("unit IN ?", o.Moved).Find(&entries).Error; err != nil {
 		return fmt.Errorf("read the registers: %w", err)
 	}
-	rows := slicex.Index(entries, func(e RegisterEntryRow) (string, bool) { return e.RowID, true })
+	rows := slicex.Index(entries, func(e projection.RegisterEntryRow) (string, bool) { return e.RowID, true })
 	if len(rows) > 0 {
 		o.AddEffect("台账里的 %d 条记录一并转到「%s」。", len(rows), o.After[o.To].Name)
 	}
-	return SaveEntries(o.TX, entries)
+	return projection.SaveEntries(o.TX, entries)
 }
 
 // AuditReorganisation writes the audit entry of a move or merge, and a second one in the district that the
@@ -198,7 +200,7 @@ func DescribeOwnCases(o *Reorganiser) error {
 	})
 	var numbers []string
 
-	err := o.TX.Table(CasesTable).
+	err := o.TX.Table(projection.CasesTable).
 		Joins("JOIN filings ON filings.case_number = cases.number").
 		Where("cases.open = ? AND cases.kind IN ?", true, kinds).
 		Where("(cases.unit = ? OR filings.form LIKE ?)", o.Unit, jsonlike.FormNamesUnit(o.Unit)).

@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/projection"
 	"gongzhi/internal/store/visibility"
 )
 
@@ -32,7 +33,7 @@ func SaveWarnedPayment(tx *gorm.DB, p record.WarnedPayment) error {
 	if err != nil {
 		return err
 	}
-	row := warnedPaymentRow{Source: p.Source, CaseNumber: p.Case, Day: DayNumberOf(p.At), Body: body}
+	row := warnedPaymentRow{Source: p.Source, CaseNumber: p.Case, Day: projection.DayNumberOf(p.At), Body: body}
 	return db.ErrorOf(db.Once(db.Fresh(tx), "source").Create(&row), "store a warned payment")
 }
 
@@ -61,11 +62,11 @@ func (r *Reader) WarnedPayments(
 	ctx context.Context, s record.Scope, f record.CaseFilter,
 ) ([]record.WarnedPayment, error) {
 	ofCase := db.Where("cases WHERE cases.number = warned_payments.case_number").
-		And(visibility.To(s, CasesTable, "number")).And(concerningUnit(f.Area))
+		And(visibility.To(s, projection.CasesTable, "number")).And(concerningUnit(f.Area))
 	if f.Kind != "" {
 		ofCase = ofCase.And(db.Where("cases.kind = ?", string(f.Kind)))
 	}
-	c := DaysMatching(f.Altered).And(db.Either([]db.Condition{db.Where("case_number = ''"), db.Exists(ofCase)}))
+	c := projection.DaysMatching(f.Altered).And(db.Either([]db.Condition{db.Where("case_number = ''"), db.Exists(ofCase)}))
 	return readWarnedPayments(r.db.Read(ctx).Where(c.SQL(), c.Args()...))
 }
 

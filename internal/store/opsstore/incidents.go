@@ -16,6 +16,7 @@ import (
 	"gongzhi/internal/slicex"
 	"gongzhi/internal/store"
 	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/projection"
 )
 
 // This file stores incidents. An incident is one cause that blocks cases, such as a vacant post or a failing activity.
@@ -133,7 +134,7 @@ func newIncidentRow(i ops.Incident, entries int64, affected string) (incidentRow
 		Ended:    db.MicrosOr(i.Ended, db.Never),
 		Entries:  entries,
 		Affected: affected,
-		Search:   store.SearchText(i.Sentence.Text, i.Cause, i.Responsible, i.Named),
+		Search:   projection.SearchText(i.Sentence.Text, i.Cause, i.Responsible, i.Named),
 	}
 
 	i.Cases, i.Seen = nil, time.Time{}

@@ -9,9 +9,9 @@ import (
 	"gongzhi/internal/platform/each"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/internal/store"
 	"gongzhi/internal/store/db"
 	"gongzhi/internal/store/jsonlike"
+	"gongzhi/internal/store/projection"
 )
 
 // This file reads what the table of 运行监控 shows beside the incidents.
@@ -26,7 +26,7 @@ func (s *Store) TasksByID(ctx context.Context, ids []string) (map[string]record.
 		if err := rows.Scan(&number, &body); err != nil {
 			return record.Task{}, err
 		}
-		return store.DecodeOfCase[record.Task](number, body)
+		return projection.DecodeOfCase[record.Task](number, body)
 	}
 
 	all := make(map[string]record.Task, len(ids))

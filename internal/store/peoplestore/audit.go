@@ -9,6 +9,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/internal/store"
 	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/unittable"
 )
 
 // The audit entries about accounts, posts and delegations. None is written if the context has no actor.
@@ -96,7 +97,7 @@ func auditPost(tx *gorm.DB, old, now postRow, more ...record.AuditChange) error 
 		}
 	}
 
-	var unit store.UnitRow
+	var unit unittable.UnitRow
 	if err := tx.Where("code = ?", now.Unit).Take(&unit).Error; err != nil {
 		return fmt.Errorf("read the unit: %w", err)
 	}

@@ -8,9 +8,9 @@ import (
 	"gongzhi/internal/platform/each"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
-	"gongzhi/internal/store"
 	"gongzhi/internal/store/db"
 	"gongzhi/internal/store/jsonlike"
+	"gongzhi/internal/store/projection"
 )
 
 // Incumbents returns the enabled users who can act for a holder on a civil day, each with all the units in which they
@@ -61,7 +61,7 @@ func (r *Reader) UnmannedTasks(ctx context.Context, day string) ([]ops.UnmannedT
 		if err := rows.Scan(&number, &body, &t.Disabled, &t.District, &t.Path); err != nil {
 			return t, err
 		}
-		t.Task, err = store.DecodeOfCase[record.Task](number, body)
+		t.Task, err = projection.DecodeOfCase[record.Task](number, body)
 		return t, err
 	}
 

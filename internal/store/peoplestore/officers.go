@@ -14,6 +14,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/internal/store"
 	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/unittable"
 )
 
 // Officers returns the posts of some roles that enabled accounts hold on a civil day, or with an empty day all
@@ -45,14 +46,14 @@ func LockAdmins(tx *gorm.DB) error {
 // requireAdmin returns a conflict error unless, on day, an enabled administrator governs the unit's area or
 // an area above it.
 func requireAdmin(tx *gorm.DB, unit, day string) error {
-	var own store.UnitRow
+	var own unittable.UnitRow
 	if err := tx.Where("code = ?", unit).Take(&own).Error; err != nil {
 		return fmt.Errorf("read the unit: %w", err)
 	}
 
-	var left []store.UnitRow
+	var left []unittable.UnitRow
 	err := heldOn(
-		tx.Model(&store.UnitRow{}).Joins("JOIN posts ON posts.unit = units.code").
+		tx.Model(&unittable.UnitRow{}).Joins("JOIN posts ON posts.unit = units.code").
 			Joins("JOIN users ON users.id = posts.user_id"),
 		day,
 	).
@@ -61,8 +62,10 @@ func requireAdmin(tx *gorm.DB, unit, day string) error {
 		return fmt.Errorf("look for an administrator: %w", err)
 	}
 
-	area := func(r store.UnitRow) string { return record.AreaOf(record.Unit{Path: r.Path, District: r.District}) }
-	if slices.ContainsFunc(left, func(r store.UnitRow) bool { return strings.HasPrefix(area(own), area(r)) }) {
+	area := func(r unittable.UnitRow) string {
+		return record.AreaOf(record.Unit{Path: r.Path, District: r.District})
+	}
+	if slices.ContainsFunc(left, func(r unittable.UnitRow) bool { return strings.HasPrefix(area(own), area(r)) }) {
 		return nil
 	}
 	return db.Conflict(store.CodeLastAdmin, "此人是最后一位系统管理员，操作后将无人管理账号。请先任命另一位系统管理员")

@@ -7,7 +7,7 @@ import (
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
-	"gongzhi/internal/store"
+	"gongzhi/internal/store/unittable"
 )
 
 // This file resolves the assignment rules ("seats") that name an office, which is a section within a unit. If nobody
@@ -15,7 +15,7 @@ import (
 
 // officeHolders returns the office of a seat in each unit, or the unit's head where that office has nobody.
 func (r *Reader) officeHolders(
-	ctx context.Context, q record.HolderQuery, units []store.UnitRow,
+	ctx context.Context, q record.HolderQuery, units []unittable.UnitRow,
 ) (holders []procedure.Holder, _ error) {
 	for _, u := range units {
 		office := procedure.OfficeRole(procedure.Level(u.Level), q.Seat.Role.Title())

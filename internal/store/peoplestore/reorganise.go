@@ -9,6 +9,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/internal/store"
 	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/unittable"
 )
 
 // unendedPosts returns the posts of some units that have not ended before the day of the reorganisation.
@@ -120,7 +121,7 @@ func JoinCustomPosts(o *store.Reorganiser) error {
 // they would govern the whole district. If the district has none, the street's officer keeps the post, and widenTrust
 // applies. The street's other district-level posts stay for the running cases: see narrowForJoinedStreets.
 func JoinPosts(o *store.Reorganiser) error {
-	posts, err := unendedPosts(o, store.UnitsUnderPath(o.TX, o.After[o.To].Path))
+	posts, err := unendedPosts(o, unittable.UnitsUnderPath(o.TX, o.After[o.To].Path))
 	if err != nil {
 		return err
 	}

@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/internal/store"
 	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/unittable"
 )
 
 // This file stores user accounts. It also has the row type of posts: a post is a user's role in a unit for a term.
@@ -245,8 +246,8 @@ func (r *Reader) Users(ctx context.Context, f record.UserFilter) ([]record.User,
 				Select("user_id").
 				Where("user_id IS NOT NULL AND (to_day = ? OR to_day >= ?)", "", f.Day)
 		}
-		q = q.Where(db.Fresh(q).Where("id IN (?)", standing().Where("unit IN (?)", store.UnitsUnderPath(q, f.Area))).
-			Or("id NOT IN (?) AND (home = ? OR home IN (?))", standing(), "", store.UnitsUnderPath(q, f.Area)))
+		q = q.Where(db.Fresh(q).Where("id IN (?)", standing().Where("unit IN (?)", unittable.UnitsUnderPath(q, f.Area))).
+			Or("id NOT IN (?) AND (home = ? OR home IN (?))", standing(), "", unittable.UnitsUnderPath(q, f.Area)))
 	}
 
 	if f.Text != "" {

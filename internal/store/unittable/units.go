@@ -1,4 +1,6 @@
-package store
+// Package unittable has the row of the table units, and the queries on the tree of units that all stores share. Begin
+// with [Row]. Package store edits the tree.
+package unittable
 
 import (
 	"cmp"

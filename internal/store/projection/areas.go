@@ -1,4 +1,4 @@
-package store
+package projection
 
 import (
 	"fmt"
@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/unittable"
 	"gongzhi/internal/store/visibility"
 )
 
@@ -46,7 +47,7 @@ func saveAreas(tx *gorm.DB, holders []HolderRow) error {
 	}
 
 	codes := db.Map(holders, func(h HolderRow) string { return h.Unit })
-	units, err := UnitsByCode(tx, codes)
+	units, err := unittable.UnitsByCode(tx, codes)
 	if err != nil {
 		return err
 	}

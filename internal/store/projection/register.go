@@ -1,4 +1,4 @@
-package store
+package projection
 
 import (
 	"cmp"
@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/unittable"
 )
 
 // This file applies the events by which a case writes into a register (台账), a table that cases fill. Each write is
@@ -168,7 +169,7 @@ func (e RegisterEntryRow) ComputeRowID() string {
 // present district and a merged unit's successor.
 func SaveEntries(tx *gorm.DB, entries []RegisterEntryRow) error {
 	codes := db.Map(entries, func(e RegisterEntryRow) string { return e.Unit })
-	units, err := UnitsByCode(tx, codes)
+	units, err := unittable.UnitsByCode(tx, codes)
 	if err != nil {
 		return err
 	}

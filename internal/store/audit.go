@@ -193,7 +193,7 @@ func AppendChange(list []record.AuditChange, name, before, after string) []recor
 
 // AreaOfUnit returns the path of a unit, under which audit entries about it are filed, or "" if the unit is unknown.
 func AreaOfUnit(tx *gorm.DB, unit string) (string, error) {
-	row, _, err := db.Optional[unittable.UnitRow](tx.Where("code = ?", unit), "the unit")
+	row, _, err := db.Optional[unittable.Row](tx.Where("code = ?", unit), "the unit")
 	return row.Path, err
 }
 

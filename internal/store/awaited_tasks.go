@@ -158,7 +158,7 @@ func (e *expectations) procedureOf(ctx context.Context, kind procedure.Kind, ver
 func (e *expectations) plannerOf(ctx context.Context, unit string) (awaited.Planner, error) {
 	district, known := e.districts[unit]
 	if !known {
-		units, err := unittable.UnitsByCode(e.reader.db.Read(ctx), []string{unit})
+		units, err := unittable.ByCode(e.reader.db.Read(ctx), []string{unit})
 		if err != nil {
 			return awaited.Planner{}, err
 		}

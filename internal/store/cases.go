@@ -28,7 +28,7 @@ import (
 // Case returns a case that the scope sees. It returns CodeCase both for an invisible and for an unknown one.
 func (r *Reader) Case(ctx context.Context, s record.Scope, number string) (record.Case, error) {
 	var body string
-	var unit unittable.UnitRow
+	var unit unittable.Row
 	c := visibility.To(s, projection.CasesTable, "number")
 	err := r.db.Read(ctx).Raw("SELECT body, "+filingUnit+" FROM cases WHERE number = ? AND "+c.SQL(),
 		append([]any{number}, c.Args()...)...).Row().Scan(&body, &unit.Name, &unit.Former)
@@ -80,7 +80,7 @@ func (r *Reader) readDesk(ctx context.Context, s record.Scope, number, ofTasks s
 	scan := func(rows *sql.Rows) error {
 		var what, id, body string
 		var seq int64
-		var unit unittable.UnitRow
+		var unit unittable.Row
 		err := rows.Scan(&what, &seq, &id, &body, &unit.Name, &unit.Former)
 		switch {
 		case err != nil:
@@ -132,7 +132,7 @@ func (r *Reader) readDesk(ctx context.Context, s record.Scope, number, ofTasks s
 // of the summaries. A damaged case has only what its columns say.
 func (r *Reader) decodeCases(ctx context.Context, rows []projection.CaseRow) ([]record.Case, error) {
 	units := db.Map(rows, func(row projection.CaseRow) string { return row.Unit })
-	names, err := unittable.UnitsByCode(r.db.Read(ctx), units)
+	names, err := unittable.ByCode(r.db.Read(ctx), units)
 	if err != nil {
 		return nil, err
 	}
@@ -165,7 +165,7 @@ func (r *Reader) decodeCases(ctx context.Context, rows []projection.CaseRow) ([]
 
 // decodeCase decodes a case and fills in the names of its procedure and unit, and of an end for which its
 // procedure has own words.
-func (r *Reader) decodeCase(number, body string, unit unittable.UnitRow) (record.Case, error) {
+func (r *Reader) decodeCase(number, body string, unit unittable.Row) (record.Case, error) {
 	c, err := projection.DecodeOfCase[record.Case](number, body)
 	if err != nil {
 		return c, err
@@ -242,7 +242,11 @@ func (r *Reader) CaseCopies(ctx context.Context, number string) ([]record.Copy, 
 // readCaseBodies decodes a case's rows in a projection table, in the order of the events that created them.
 func readCaseBodies[V any](tx *gorm.DB, table, number string) ([]V, error) {
 	q := tx.Table(table).Select("case_number, id, seq, body").Where("case_number = ?", number).Order("seq, id")
-	return db.List(q, table, func(row projection.BodyRow) (V, error) { return projection.DecodeOfCase[V](number, row.Body) })
+	return db.List(
+		q,
+		table,
+		func(row projection.BodyRow) (V, error) { return projection.DecodeOfCase[V](number, row.Body) },
+	)
 }
 
 // Events returns the events of a case after a sequence number, in order; limit 0 returns all.

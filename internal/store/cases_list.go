@@ -74,7 +74,9 @@ func (r *Reader) Cases(ctx context.Context, s record.Scope, f record.CaseFilter)
 	var rows []projection.CaseRow
 	err = r.db.ReadWithCustomPlan(ctx, func(tx *gorm.DB) error {
 		keys, err := o.After(
-			db.Fresh(tx).Table(projection.CasesTable).Select("number AS candidate, ? AS sort_key", clause.Column{Name: o.column}),
+			db.Fresh(tx).
+				Table(projection.CasesTable).
+				Select("number AS candidate, ? AS sort_key", clause.Column{Name: o.column}),
 			f.After,
 		)
 		if err != nil {
@@ -90,7 +92,12 @@ func (r *Reader) Cases(ctx context.Context, s record.Scope, f record.CaseFilter)
 		return page, err
 	}
 
-	rows, page.Next = db.Cut(o.Order, rows, limit, func(c projection.CaseRow) (int64, string) { return o.key(c), c.Number })
+	rows, page.Next = db.Cut(
+		o.Order,
+		rows,
+		limit,
+		func(c projection.CaseRow) (int64, string) { return o.key(c), c.Number },
+	)
 	page.Items, err = r.decodeCases(ctx, rows)
 	return page, err
 }
@@ -103,7 +110,9 @@ func (r *Reader) casesMatching(tx *gorm.DB, s record.Scope, f record.CaseFilter)
 		return nil, db.Invalid(CodeFilter, "筛选条件 %.40q 无效", f.Focus)
 	}
 	c := visibility.To(s, projection.CasesTable, "number").And(chosen)
-	return r.filterCases(db.Fresh(tx).Table(projection.CasesTable).Where(c.SQL(), c.Args()...), s, f).Session(&gorm.Session{}), nil
+	return r.filterCases(db.Fresh(tx).Table(projection.CasesTable).Where(c.SQL(), c.Args()...), s, f).
+			Session(&gorm.Session{}),
+		nil
 }
 
 // findFirstCases returns the first n cases that the query matching accepts, in the order of keys, a sorted query
@@ -217,7 +226,7 @@ func (r *Reader) candidateSets(tx *gorm.DB, s record.Scope, f record.CaseFilter)
 		add(visibility.AnyOwner(visibility.FilersOf(s), projection.CasesTable))
 	}
 	if f.Unit != "" {
-		add(db.Where("unit IN (?)", unittable.UnitsBelow(tx, f.Unit)))
+		add(db.Where("unit IN (?)", unittable.Below(tx, f.Unit)))
 	}
 
 	texts := record.SearchWords(f.Text)
@@ -291,7 +300,7 @@ func (r *Reader) filterCases(q *gorm.DB, s record.Scope, f record.CaseFilter) *g
 	if f.Unit != "" {
 		// The CASE expression keeps this condition a filter. If PostgreSQL planned it as a join, it would expect one
 		// unit and scan the cases once for each unit.
-		q = q.Where("CASE WHEN unit IN (?) THEN TRUE END", unittable.UnitsBelow(q, f.Unit))
+		q = q.Where("CASE WHEN unit IN (?) THEN TRUE END", unittable.Below(q, f.Unit))
 	}
 
 	if f.Phrase != "" {

@@ -27,7 +27,7 @@ const holderNames = `CASE WHEN tasks.open THEN ` + holderName +
 	coalesce((SELECT former FROM units WHERE code = tasks.holder_unit), '')`
 
 // setNameAtClosing sets the unit name of a closed task's holder to the name that the unit had when the task closed.
-func setNameAtClosing(t *record.Task, unit unittable.UnitRow) error {
+func setNameAtClosing(t *record.Task, unit unittable.Row) error {
 	if t.ClosedAt == nil || unit.Former == "" {
 		return nil
 	}
@@ -99,7 +99,7 @@ func (r *Reader) renameNextHolders(ctx context.Context, cases []record.Case) err
 	}
 
 	var changed []string
-	if err := r.db.Read(ctx).Model(&unittable.UnitRow{}).
+	if err := r.db.Read(ctx).Model(&unittable.Row{}).
 		Where("former <> ''").
 		Pluck("code", &changed).Error; err != nil || len(changed) == 0 {
 		return err

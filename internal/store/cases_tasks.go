@@ -47,8 +47,11 @@ func (r *Reader) CaseTasks(ctx context.Context, number string) ([]record.Task, e
 var taskOrders = map[record.TaskBox]taskOrder{
 	record.BoxTodo:    {db.Ascending("tasks.todo", "due", "id"), dueSortKey},
 	record.BoxOverdue: {db.Ascending("tasks.overdue", "due", "id"), dueSortKey},
-	record.BoxDone:    {db.Descending("tasks.done", "closed_at", "id"), func(t projection.TaskRow) int64 { return t.ClosedAt }},
-	"":                {db.Ascending("tasks", "due", "id"), dueSortKey},
+	record.BoxDone: {
+		db.Descending("tasks.done", "closed_at", "id"),
+		func(t projection.TaskRow) int64 { return t.ClosedAt },
+	},
+	"": {db.Ascending("tasks", "due", "id"), dueSortKey},
 }
 
 type taskOrder struct {
@@ -144,8 +147,13 @@ func (r *Reader) limitToOverdue(
 	}
 
 	late := r.lateTasks("id", f.Now)
-	seen := db.Where("id IN ("+late.SQL()+")", late.Args()...).And(visibility.To(s, projection.TasksTable, "case_number"))
-	ofOthers, err := r.limitToOthers(ctx, r.db.Read(ctx).Table(projection.TasksTable).Where(seen.SQL(), seen.Args()...), s)
+	seen := db.Where("id IN ("+late.SQL()+")", late.Args()...).
+		And(visibility.To(s, projection.TasksTable, "case_number"))
+	ofOthers, err := r.limitToOthers(
+		ctx,
+		r.db.Read(ctx).Table(projection.TasksTable).Where(seen.SQL(), seen.Args()...),
+		s,
+	)
 	if err != nil {
 		return nil, err
 	}
@@ -202,7 +210,7 @@ func (r *Reader) fillApplicants(ctx context.Context, tasks []record.Task) error 
 		if !row.Open {
 			closed = new(db.Moment(row.ChangedAt))
 		}
-		if units[row.Number], err = (unittable.UnitRow{Name: row.Name, Former: row.Former}).NameInCase(closed); err != nil {
+		if units[row.Number], err = (unittable.Row{Name: row.Name, Former: row.Former}).NameInCase(closed); err != nil {
 			return err
 		}
 	}
@@ -290,8 +298,10 @@ func (r *Reader) Copies(
 	mine := visibility.OwnerConditions(visibility.HoldersOf(s, visibility.AnyRole), projection.CopiesTable,
 		db.Where("unread = TRUE"))
 	if !unreadOnly {
-		mine = append(mine, visibility.OwnerConditions(visibility.HoldersOf(s, visibility.AnyRole), projection.CopiesTable,
-			db.Where("unread = FALSE"))...)
+		mine = append(
+			mine,
+			visibility.OwnerConditions(visibility.HoldersOf(s, visibility.AnyRole), projection.CopiesTable,
+				db.Where("unread = FALSE"))...)
 	}
 
 	q, limit, err := o.Page(r.db.Read(ctx).Model(&projection.CopyRow{}), after, limit)

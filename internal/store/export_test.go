@@ -8,8 +8,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 	"gorm.io/gorm"
-
-	"gongzhi/internal/procedure"
 )
 
 // WriteThrough tries to write over the connections of the reader.

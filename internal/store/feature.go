@@ -39,11 +39,16 @@ func (s *Store) EngineTime() time.Time { return s.now() }
 func FilterCases(q *gorm.DB, s record.Scope, table, unit, text string) *gorm.DB {
 	q = visibility.LimitToScope(q, s, table, "number")
 	if unit != "" {
-		q = q.Where("unit IN (?)", unittable.UnitsBelow(q, unit))
+		q = q.Where("unit IN (?)", unittable.Below(q, unit))
 	}
 	if text != "" {
-		q = q.Where("EXISTS (?)",
-			searchCases(db.Fresh(q).Table(projection.CasesTable).Select("1").Where("cases.number = "+table+".number"), text))
+		q = q.Where(
+			"EXISTS (?)",
+			searchCases(
+				db.Fresh(q).Table(projection.CasesTable).Select("1").Where("cases.number = "+table+".number"),
+				text,
+			),
+		)
 	}
 	return q
 }

@@ -99,7 +99,7 @@ func (s *Store) reportIntervention(tx *gorm.DB, i intervention) error {
 	if p != nil {
 		kase.KindName = p.Name
 	}
-	units, err := unittable.UnitsByCode(db.Fresh(tx), []string{kase.Unit, by.Unit})
+	units, err := unittable.ByCode(db.Fresh(tx), []string{kase.Unit, by.Unit})
 	if err != nil {
 		return err
 	}

@@ -101,7 +101,7 @@ func newestVersion(tx *gorm.DB, district string, year, n int) (string, error) {
 // ListOwner returns the district whose list is in force for the cases of a district: itself, or the one that a
 // street has joined.
 func (r *Reader) ListOwner(ctx context.Context, district string) (string, error) {
-	u, _, err := db.Optional[unittable.UnitRow](r.db.Read(ctx).Where("code = ? AND joined = ?", district, true),
+	u, _, err := db.Optional[unittable.Row](r.db.Read(ctx).Where("code = ? AND joined = ?", district, true),
 		"the district of the list")
 	if err != nil {
 		return "", err

@@ -76,8 +76,10 @@ func (o *outbox) isProcedureOpenToResidents(c projection.CaseDoc) (bool, error) 
 }
 
 func readCaseDocs(tx *gorm.DB, numbers []string) ([]projection.CaseDoc, error) {
-	return db.Bodies[projection.CaseDoc](db.Fresh(tx).Table(projection.CasesTable).Where("number IN ?", numbers).Order("number"),
-		"the cases of messages")
+	return db.Bodies[projection.CaseDoc](
+		db.Fresh(tx).Table(projection.CasesTable).Where("number IN ?", numbers).Order("number"),
+		"the cases of messages",
+	)
 }
 
 // caseState returns f's case, procedure and tasks after e. It returns all tasks if e changes the phase, closes the
@@ -133,7 +135,7 @@ func (r *Reader) caseState(tx *gorm.DB, f *projection.Fold, e procedure.Event) (
 
 // findStreetOffice returns the office of the street above a unit, or an empty holder if the unit is no community.
 func findStreetOffice(tx *gorm.DB, unit string) (procedure.Holder, error) {
-	units, err := unittable.UnitsByCode(db.Fresh(tx), []string{unit})
+	units, err := unittable.ByCode(db.Fresh(tx), []string{unit})
 	if u := units[unit]; u.Level == string(procedure.Community) {
 		return procedure.Holder{Unit: u.Parent, Role: procedure.StreetOffice}, err
 	}

@@ -90,7 +90,7 @@ func (p progressReader) readCases(numbers []string) (amendments []db.Condition, 
 		if err := rows.Scan(&number, &body); err != nil {
 			return err
 		}
-		c, caseErr := p.decodeCase(number, body, unittable.UnitRow{})
+		c, caseErr := p.decodeCase(number, body, unittable.Row{})
 		doc, docErr := db.Decode[struct{ Amended []int64 }](body)
 		isDamaged := caseErr != nil || docErr != nil
 		if isDamaged {

@@ -17,8 +17,8 @@ import (
 	"gongzhi/internal/store/unittable"
 )
 
-func newUnitRow(u record.Unit) (row unittable.UnitRow, err error) {
-	row = unittable.UnitRow{
+func newUnitRow(u record.Unit) (row unittable.Row, err error) {
+	row = unittable.Row{
 		Code:       u.Code,
 		Name:       u.Name,
 		OwnName:    u.OwnName,
@@ -58,7 +58,7 @@ func (s *Store) PutUnit(tx *gorm.DB, u record.Unit, once bool) error {
 	if err != nil {
 		return err
 	}
-	var old unittable.UnitRow
+	var old unittable.Row
 	if err := tx.Where("code = ?", u.Code).Limit(1).Find(&old).Error; err != nil {
 		return fmt.Errorf("read the unit: %w", err)
 	}
@@ -91,7 +91,7 @@ func (s *Store) PutUnit(tx *gorm.DB, u record.Unit, once bool) error {
 	}
 
 	var namesakes int64
-	err = tx.Model(&unittable.UnitRow{}).
+	err = tx.Model(&unittable.Row{}).
 		Where("district = ? AND (name = ? OR own_name = ?)", row.District, row.PlainName(), row.PlainName()).
 		Count(&namesakes).Error
 	if err != nil {
@@ -209,13 +209,13 @@ func (s *Store) CaseTime(tx *gorm.DB) time.Time {
 func (r *Reader) Units(ctx context.Context) ([]record.Unit, error) { return readUnits(r.db.Read(ctx)) }
 
 func readUnits(q *gorm.DB) ([]record.Unit, error) {
-	return db.List(q.Order("path"), "units", unittable.UnitRow.Unit)
+	return db.List(q.Order("path"), "units", unittable.Row.Unit)
 }
 
 // Unit returns the unit with a code, and refuses with CodeUnit if there is none.
 func (r *Reader) Unit(ctx context.Context, code string) (record.Unit, error) {
 	return db.Get(r.db.Read(ctx).Where("code = ?", code), "the unit", db.NotFound(CodeUnit, "单位 %.40q 不存在", code),
-		unittable.UnitRow.Unit)
+		unittable.Row.Unit)
 }
 
 // inDistrict selects the rows whose column names a district, or a street that was its own district and has joined that
@@ -232,7 +232,7 @@ func inDistrict(column, district string) db.Condition {
 
 // auditUnitRows audits a new unit, or a change of its name, level, parent or state. It writes nothing if none of
 // these has changed.
-func auditUnitRows(tx *gorm.DB, old, now unittable.UnitRow) error {
+func auditUnitRows(tx *gorm.DB, old, now unittable.Row) error {
 	d := record.AuditEntry{Kind: record.AuditUnit, What: "修改单位", Thing: now.Code, Name: now.Name, Area: now.Path}
 	if old.Code == "" {
 		d.What = "新建单位"
@@ -258,7 +258,7 @@ func EnabledLabel(disabled bool) string {
 // formerPaths returns the paths that the units under area had before each move or renaming, so it may
 // include present paths.
 func formerPaths(tx *gorm.DB, area string) (paths []string, err error) {
-	units, err := readUnits(db.Fresh(tx).Where("former <> '' AND code IN (?)", unittable.UnitsUnderPath(tx, area)))
+	units, err := readUnits(db.Fresh(tx).Where("former <> '' AND code IN (?)", unittable.UnderPath(tx, area)))
 	for _, u := range units {
 		for _, f := range u.Former {
 			paths = append(paths, f.Path)

@@ -69,7 +69,10 @@ func (o *Reorganiser) requireOwnArea(t record.Tree) error {
 	}
 
 	var posts int64
-	if err := o.TX.Table("posts").Where("unit IN (?)", unittable.UnitsUnderPath(o.TX, to.Path)).Count(&posts).Error; err != nil {
+	if err := o.TX.Table("posts").
+		Where("unit IN (?)", unittable.UnderPath(o.TX, to.Path)).
+		Count(&posts).
+		Error; err != nil {
 		return fmt.Errorf("count the posts of the district: %w", err)
 	}
 	if u.IsStandaloneStreet() && to.Level == procedure.District && posts == 0 {

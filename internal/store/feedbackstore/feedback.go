@@ -81,7 +81,7 @@ func (r *Reader) feedbackQuery(ctx context.Context, f record.FeedbackFilter) *go
 	if f.Received {
 		granted := db.Fresh(q).Where("1 = 0")
 		for _, g := range f.Grants {
-			granted = granted.Or("desk = ? AND unit IN (?)", string(g.Desk), unittable.UnitsBelow(q, g.Unit))
+			granted = granted.Or("desk = ? AND unit IN (?)", string(g.Desk), unittable.Below(q, g.Unit))
 		}
 		q = q.Where(granted).Where("user_id <> ? AND about <> ? AND state <> ?",
 			f.User, f.User, string(record.FeedbackWithdrawn))

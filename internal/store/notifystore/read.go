@@ -212,7 +212,7 @@ func (r *Reader) VacantAddressees(ctx context.Context, area string) ([]notify.Va
 	return db.Gather(tx, "the messages without a recipient", scan,
 		`SELECT max(body), (SELECT name FROM units WHERE code = outbox.unit), count(*), max(at) FROM outbox
 		WHERE told = 0 AND fanned < 9223372036854775807 AND unit IN (?)
-		GROUP BY unit, role, user_id ORDER BY 4 DESC, unit, role, user_id`, unittable.UnitsUnderPath(tx, area))
+		GROUP BY unit, role, user_id ORDER BY 4 DESC, unit, role, user_id`, unittable.UnderPath(tx, area))
 }
 
 // Undelivered lists up to limit failed deliveries, oldest first, whose case and task are open and whose message the

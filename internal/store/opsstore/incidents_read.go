@@ -25,7 +25,7 @@ import (
 // incidentsInArea limits a query to the incidents of the units in a subtree, and the technical ones,
 // which have no unit.
 func incidentsInArea(q *gorm.DB, area string) *gorm.DB {
-	return q.Where("unit = ? OR unit IN (?)", "", unittable.UnitsUnderPath(q, area))
+	return q.Where("unit = ? OR unit IN (?)", "", unittable.UnderPath(q, area))
 }
 
 var (
@@ -59,9 +59,9 @@ func (r *Reader) Incidents(ctx context.Context, area string, f ops.Filter) (reco
 	if f.Unit != "" {
 		// A vacancy in several units is filed under the unit above them, and is found under each.
 		vacancies := db.Fresh(q).Table(affectedTable).Select("1").Joins("JOIN tasks ON tasks.id = incident_cases.task").
-			Where("incident = incidents.id AND holder_unit IN (?)", unittable.UnitsBelow(q, f.Unit))
+			Where("incident = incidents.id AND holder_unit IN (?)", unittable.Below(q, f.Unit))
 		q = q.Where("unit IN (?) OR kind = ? AND EXISTS (?)",
-			unittable.UnitsBelow(q, f.Unit), string(ops.Unmanned), vacancies)
+			unittable.Below(q, f.Unit), string(ops.Unmanned), vacancies)
 	}
 
 	if f.Assignee != "" {
@@ -265,7 +265,7 @@ func (r *Reader) IncidentCounts(ctx context.Context, area string, today calendar
 
 // unitCounts turns counts by unit code into a sorted list with the units' names.
 func (r *Reader) unitCounts(ctx context.Context, counts map[string]int) ([]ops.UnitCount, error) {
-	units, err := unittable.UnitsByCode(r.db.Read(ctx), slices.Collect(maps.Keys(counts)))
+	units, err := unittable.ByCode(r.db.Read(ctx), slices.Collect(maps.Keys(counts)))
 	if err != nil {
 		return nil, err
 	}

@@ -97,7 +97,7 @@ func auditPost(tx *gorm.DB, old, now postRow, more ...record.AuditChange) error 
 		}
 	}
 
-	var unit unittable.UnitRow
+	var unit unittable.Row
 	if err := tx.Where("code = ?", now.Unit).Take(&unit).Error; err != nil {
 		return fmt.Errorf("read the unit: %w", err)
 	}

@@ -35,7 +35,7 @@ func requireUnused(tx *gorm.DB, c record.CustomPost) error {
 	err = tx.Table("definitions").
 		Select("definitions.kind, definitions.retired, definitions.version AS in_force, definition_versions.version, definition_versions.body").
 		Joins("JOIN definition_versions ON definition_versions.kind = definitions.kind").
-		Where("definitions.district IN (?)", unittable.UnitsUnderPath(tx, area)).
+		Where("definitions.district IN (?)", unittable.UnderPath(tx, area)).
 		Order("definitions.kind, definition_versions.version DESC").
 		Scan(&versions).Error
 	if err != nil {

@@ -66,9 +66,9 @@ func (r *Reader) Holders(ctx context.Context, q record.HolderQuery) ([]procedure
 
 // dedupeMergedUnits removes each merged unit whose successor is in the list already, itself or through
 // another merged unit.
-func dedupeMergedUnits(units []unittable.UnitRow) []unittable.UnitRow {
-	asked := slicex.Index(units, func(u unittable.UnitRow) (string, bool) { return u.Code, true })
-	return slices.DeleteFunc(units, func(u unittable.UnitRow) bool {
+func dedupeMergedUnits(units []unittable.Row) []unittable.Row {
+	asked := slicex.Index(units, func(u unittable.Row) (string, bool) { return u.Code, true })
+	return slices.DeleteFunc(units, func(u unittable.Row) bool {
 		if u.MergedInto == "" {
 			return false
 		}
@@ -80,7 +80,7 @@ func dedupeMergedUnits(units []unittable.UnitRow) []unittable.UnitRow {
 
 // seatUnits returns the units of a seat: for a seat in the district those of unitsWithPost, else the given ones, even
 // without the post.
-func (r *Reader) seatUnits(ctx context.Context, q record.HolderQuery) ([]unittable.UnitRow, error) {
+func (r *Reader) seatUnits(ctx context.Context, q record.HolderQuery) ([]unittable.Row, error) {
 	switch q.Seat.Where {
 	case procedure.AtInitiator:
 		return r.initiatorUnits(ctx, q)
@@ -102,7 +102,7 @@ func (r *Reader) seatUnits(ctx context.Context, q record.HolderQuery) ([]unittab
 
 // initiatorUnits returns the unit that has filed a case or, if that is a community and the seat is a street's
 // post, its street.
-func (r *Reader) initiatorUnits(ctx context.Context, q record.HolderQuery) ([]unittable.UnitRow, error) {
+func (r *Reader) initiatorUnits(ctx context.Context, q record.HolderQuery) ([]unittable.Row, error) {
 	filer, err := r.requireUnits(ctx, []string{q.InitiatorUnit})
 	if err != nil || filer[0].Level != string(procedure.Community) || q.Seat.Role.Level() != procedure.Street {
 		return filer, err
@@ -115,13 +115,13 @@ func (r *Reader) initiatorUnits(ctx context.Context, q record.HolderQuery) ([]un
 }
 
 // requireUnits returns units by their codes, and refuses an unknown code.
-func (r *Reader) requireUnits(ctx context.Context, codes []string) ([]unittable.UnitRow, error) {
-	var rows []unittable.UnitRow
+func (r *Reader) requireUnits(ctx context.Context, codes []string) ([]unittable.Row, error) {
+	var rows []unittable.Row
 	if err := r.db.Read(ctx).Where("code IN ?", codes).Order("code").Find(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read units: %w", err)
 	}
 	for _, code := range codes {
-		if !slices.ContainsFunc(rows, func(u unittable.UnitRow) bool { return u.Code == code }) {
+		if !slices.ContainsFunc(rows, func(u unittable.Row) bool { return u.Code == code }) {
 			return nil, db.Invalid(store.CodeUnit, "单位 %.40q 不存在", code)
 		}
 	}
@@ -129,7 +129,7 @@ func (r *Reader) requireUnits(ctx context.Context, codes []string) ([]unittable.
 }
 
 // streetsAbove returns the streets of some communities, each once. A street among the given codes stands for itself.
-func (r *Reader) streetsAbove(ctx context.Context, communities []string) ([]unittable.UnitRow, error) {
+func (r *Reader) streetsAbove(ctx context.Context, communities []string) ([]unittable.Row, error) {
 	below, err := r.requireUnits(ctx, communities)
 	if err != nil || len(below) == 0 {
 		return nil, err
@@ -144,14 +144,14 @@ func (r *Reader) streetsAbove(ctx context.Context, communities []string) ([]unit
 		above = append(above, strings.Split(strings.Trim(u.Path, "/"), "/")...)
 	}
 
-	var rows []unittable.UnitRow
+	var rows []unittable.Row
 	result := r.db.Read(ctx).Where("code IN ? AND level = ?", above, string(procedure.Street)).Order("code").Find(&rows)
 	return rows, db.ErrorOf(result, "read streets")
 }
 
 // unitsWithPost returns the district's enabled units that have ever had the seat's role and, with Seat.EveryUnit, all
 // other enabled units of the role's level. It filters the result with narrowForJoinedStreets.
-func (r *Reader) unitsWithPost(ctx context.Context, q record.HolderQuery) ([]unittable.UnitRow, error) {
+func (r *Reader) unitsWithPost(ctx context.Context, q record.HolderQuery) ([]unittable.Row, error) {
 	district, err := r.core.Unit(ctx, q.District)
 	if err == nil && district.Joined {
 		district, err = r.core.Unit(ctx, district.District)
@@ -167,8 +167,8 @@ func (r *Reader) unitsWithPost(ctx context.Context, q record.HolderQuery) ([]uni
 		asked = asked.Or("level = ?", string(q.Seat.Role.Level()))
 	}
 
-	var rows []unittable.UnitRow
-	err = tx.Where(asked).Where("code IN (?)", unittable.UnitsUnderPath(tx, district.Path)).Where("disabled = ?", false).
+	var rows []unittable.Row
+	err = tx.Where(asked).Where("code IN (?)", unittable.UnderPath(tx, district.Path)).Where("disabled = ?", false).
 		Order("code").Find(&rows).Error
 	if err != nil {
 		return nil, fmt.Errorf("read the units of the district: %w", err)
@@ -202,9 +202,9 @@ func (r *Reader) IsInTerm(ctx context.Context, h procedure.Holder, day string) (
 // street only while somebody holds it; the case's own street is preferred, then the district's units, then the
 // other joined streets.
 func (r *Reader) narrowForJoinedStreets(
-	ctx context.Context, q record.HolderQuery, district record.Unit, rows []unittable.UnitRow,
-) ([]unittable.UnitRow, error) {
-	var joined []unittable.UnitRow
+	ctx context.Context, q record.HolderQuery, district record.Unit, rows []unittable.Row,
+) ([]unittable.Row, error) {
+	var joined []unittable.Row
 	if err := r.db.Read(ctx).Where("district = ? AND joined = ?", district.Code, true).Find(&joined).Error; err != nil {
 		return nil, fmt.Errorf("read the streets that have joined: %w", err)
 	}
@@ -214,9 +214,9 @@ func (r *Reader) narrowForJoinedStreets(
 		return rows, nil
 	}
 
-	var own, districts, others []unittable.UnitRow
+	var own, districts, others []unittable.Row
 	for _, u := range rows {
-		i := slices.IndexFunc(joined, func(street unittable.UnitRow) bool { return strings.HasPrefix(u.Path, street.Path) })
+		i := slices.IndexFunc(joined, func(street unittable.Row) bool { return strings.HasPrefix(u.Path, street.Path) })
 		if i < 0 {
 			districts = append(districts, u)
 			continue

@@ -26,7 +26,7 @@ const inheritedPost = "posts.id LIKE 'inherited-%'"
 // operator or auditor.
 func inheritPosts(tx *gorm.DB, successor string) error {
 	var merged []string
-	err := db.Fresh(tx).Model(&unittable.UnitRow{}).Where("merged_into = ?", successor).Pluck("code", &merged).Error
+	err := db.Fresh(tx).Model(&unittable.Row{}).Where("merged_into = ?", successor).Pluck("code", &merged).Error
 	if err != nil || len(merged) == 0 {
 		return err
 	}
@@ -55,7 +55,7 @@ func inheritPosts(tx *gorm.DB, successor string) error {
 // requireUnmergedUnit refuses if the unit of the post p has been merged, because its posts then follow
 // those of its successor.
 func requireUnmergedUnit(tx *gorm.DB, p postRow) error {
-	units, err := unittable.UnitsByCode(tx, []string{p.Unit})
+	units, err := unittable.ByCode(tx, []string{p.Unit})
 	if u := units[p.Unit]; err == nil && u.MergedInto != "" {
 		return db.Conflict("unit.merged", "「%s」已合并，不再单独任免岗位。请在合并后的单位办理任免", u.Name)
 	}

@@ -14,10 +14,10 @@ import (
 
 // currentUnits returns units by their codes, in that order and each once, with merged units replaced by
 // their successors.
-func (r *Reader) currentUnits(ctx context.Context, codes []string) ([]unittable.UnitRow, error) {
-	var units []unittable.UnitRow
+func (r *Reader) currentUnits(ctx context.Context, codes []string) ([]unittable.Row, error) {
+	var units []unittable.Row
 	for _, code := range codes {
-		u := unittable.UnitRow{MergedInto: code}
+		u := unittable.Row{MergedInto: code}
 		for u.MergedInto != "" {
 			found, err := r.requireUnits(ctx, []string{u.MergedInto})
 			if err != nil {
@@ -25,7 +25,7 @@ func (r *Reader) currentUnits(ctx context.Context, codes []string) ([]unittable.
 			}
 			u = found[0]
 		}
-		if !slices.ContainsFunc(units, func(o unittable.UnitRow) bool { return o.Code == u.Code }) {
+		if !slices.ContainsFunc(units, func(o unittable.Row) bool { return o.Code == u.Code }) {
 			units = append(units, u)
 		}
 	}
@@ -76,7 +76,7 @@ func (r *Reader) expandToPeople(
 
 // customPostTitle returns the title of the custom post with a role that the unit or one above it owns, or else
 // the role's title.
-func (r *Reader) customPostTitle(ctx context.Context, role procedure.Role, in unittable.UnitRow) (string, error) {
+func (r *Reader) customPostTitle(ctx context.Context, role procedure.Role, in unittable.Row) (string, error) {
 	q := r.db.Read(ctx).Model(&customPostRow{}).
 		Where("role = ? AND owner IN ?", string(role), strings.Split(in.Path, "/")).
 		Order("id")

@@ -46,14 +46,14 @@ func LockAdmins(tx *gorm.DB) error {
 // requireAdmin returns a conflict error unless, on day, an enabled administrator governs the unit's area or
 // an area above it.
 func requireAdmin(tx *gorm.DB, unit, day string) error {
-	var own unittable.UnitRow
+	var own unittable.Row
 	if err := tx.Where("code = ?", unit).Take(&own).Error; err != nil {
 		return fmt.Errorf("read the unit: %w", err)
 	}
 
-	var left []unittable.UnitRow
+	var left []unittable.Row
 	err := heldOn(
-		tx.Model(&unittable.UnitRow{}).Joins("JOIN posts ON posts.unit = units.code").
+		tx.Model(&unittable.Row{}).Joins("JOIN posts ON posts.unit = units.code").
 			Joins("JOIN users ON users.id = posts.user_id"),
 		day,
 	).
@@ -62,10 +62,10 @@ func requireAdmin(tx *gorm.DB, unit, day string) error {
 		return fmt.Errorf("look for an administrator: %w", err)
 	}
 
-	area := func(r unittable.UnitRow) string {
+	area := func(r unittable.Row) string {
 		return record.AreaOf(record.Unit{Path: r.Path, District: r.District})
 	}
-	if slices.ContainsFunc(left, func(r unittable.UnitRow) bool { return strings.HasPrefix(area(own), area(r)) }) {
+	if slices.ContainsFunc(left, func(r unittable.Row) bool { return strings.HasPrefix(area(own), area(r)) }) {
 		return nil
 	}
 	return db.Conflict(store.CodeLastAdmin, "此人是最后一位系统管理员，操作后将无人管理账号。请先任命另一位系统管理员")

@@ -15,7 +15,7 @@ import (
 
 // officeHolders returns the office of a seat in each unit, or the unit's head where that office has nobody.
 func (r *Reader) officeHolders(
-	ctx context.Context, q record.HolderQuery, units []unittable.UnitRow,
+	ctx context.Context, q record.HolderQuery, units []unittable.Row,
 ) (holders []procedure.Holder, _ error) {
 	for _, u := range units {
 		office := procedure.OfficeRole(procedure.Level(u.Level), q.Seat.Role.Title())

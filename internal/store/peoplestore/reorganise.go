@@ -121,7 +121,7 @@ func JoinCustomPosts(o *store.Reorganiser) error {
 // they would govern the whole district. If the district has none, the street's officer keeps the post, and widenTrust
 // applies. The street's other district-level posts stay for the running cases: see narrowForJoinedStreets.
 func JoinPosts(o *store.Reorganiser) error {
-	posts, err := unendedPosts(o, unittable.UnitsUnderPath(o.TX, o.After[o.To].Path))
+	posts, err := unendedPosts(o, unittable.UnderPath(o.TX, o.After[o.To].Path))
 	if err != nil {
 		return err
 	}

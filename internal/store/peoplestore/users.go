@@ -246,8 +246,8 @@ func (r *Reader) Users(ctx context.Context, f record.UserFilter) ([]record.User,
 				Select("user_id").
 				Where("user_id IS NOT NULL AND (to_day = ? OR to_day >= ?)", "", f.Day)
 		}
-		q = q.Where(db.Fresh(q).Where("id IN (?)", standing().Where("unit IN (?)", unittable.UnitsUnderPath(q, f.Area))).
-			Or("id NOT IN (?) AND (home = ? OR home IN (?))", standing(), "", unittable.UnitsUnderPath(q, f.Area)))
+		q = q.Where(db.Fresh(q).Where("id IN (?)", standing().Where("unit IN (?)", unittable.UnderPath(q, f.Area))).
+			Or("id NOT IN (?) AND (home = ? OR home IN (?))", standing(), "", unittable.UnderPath(q, f.Area)))
 	}
 
 	if f.Text != "" {

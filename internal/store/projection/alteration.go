@@ -55,6 +55,7 @@ func (f *Fold) examinePlacement(e procedure.Event, placed procedure.Placed) erro
 	return err
 }
 
+// NoteAlteration lists the case as altered by e.
 func (f *Fold) NoteAlteration(e procedure.Event, how record.Alteration) {
 	f.alterations = append(f.alterations, AlterationRow{
 		CaseNumber: f.Number,

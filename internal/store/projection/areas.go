@@ -47,7 +47,7 @@ func saveAreas(tx *gorm.DB, holders []HolderRow) error {
 	}
 
 	codes := db.Map(holders, func(h HolderRow) string { return h.Unit })
-	units, err := unittable.UnitsByCode(tx, codes)
+	units, err := unittable.ByCode(tx, codes)
 	if err != nil {
 		return err
 	}

@@ -144,6 +144,7 @@ func (f *Fold) setSuspension(s *procedure.Suspension) error {
 	return err
 }
 
+// StageKey returns the id of the row for one round of a stage.
 func StageKey(stage string, round int) string { return fmt.Sprintf("%s/%d", stage, round) }
 
 func foldStageEntered(f *Fold, e procedure.Event, p procedure.Entered) error {
@@ -347,6 +348,7 @@ func UnknownReference(e procedure.Event, what, name string) error {
 	return db.Invalid(CodeReference, "记录第 %d 项（%s）所指的%s %.80q 不存在", e.Seq, e.Type, what, name)
 }
 
+// ChildCase is a case that another one has opened.
 type ChildCase struct {
 	Number string `json:"number"`
 	Ends   bool   `json:"ends,omitempty"` // the child ends if its parent ends early

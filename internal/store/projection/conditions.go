@@ -15,4 +15,5 @@ func MentionsStage(stage string) db.Condition {
 // reads all open rows.
 const StillOpen = "open <> FALSE"
 
+// SuspendedCase is the condition on the table cases that a case is suspended.
 const SuspendedCase = `cases.body LIKE ` + jsonlike.CaseSuspended

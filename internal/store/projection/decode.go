@@ -22,6 +22,7 @@ func DecodeOfCase[V any](number, body string) (V, error) {
 	return v, nil
 }
 
+// DamagedBy returns the error for a derived row of a case that cannot be read.
 func DamagedBy(number string, cause error) error {
 	return damage.Of(number, fmt.Errorf("%w（%w）", damage.ErrDerived, cause))
 }

@@ -14,7 +14,7 @@ import (
 )
 
 // This file computes the read tables ("projections") of a case, such as its tasks and deadlines, from its event log.
-// Applying an event to them is called folding. The files record_fold_*.go have the handlers of the event types.
+// Applying an event to them is called folding. The other files have the handlers of the event types.
 
 // Fold computes the projections of one case. It uses only the events and the projections themselves: no clock and no
 // other table. So folding a case from its first event gives the same rows as folding it append by append.

@@ -10,7 +10,7 @@ import (
 	"gongzhi/internal/store/db"
 )
 
-// This file works out whether a clock, which is a running deadline of a case, was missed. record_fold_lateness.go
+// This file works out whether a clock, which is a running deadline of a case, was missed. lateness.go
 // explains the rule.
 
 // judgeClock applies an event of a clock with the handler h. It marks the clock as missed if it had run out and is now

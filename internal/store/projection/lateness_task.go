@@ -9,7 +9,7 @@ import (
 )
 
 // This file works out whether a task has missed its deadline, by comparing it before and after each event.
-// record_fold_lateness.go explains the rule.
+// lateness.go explains the rule.
 
 // taskChange is a task before and after an event.
 type taskChange struct {

@@ -39,8 +39,10 @@ func parseVersion(version string) (year, n int, err error) {
 	return year, n, nil
 }
 
+// FormatListVersion returns a list version such as «2026.3».
 func FormatListVersion(year, n int) string { return fmt.Sprintf("%d.%d", year, n) }
 
+// NewListRow returns the row of a list version. It refuses a malformed version with CodeVersion.
 func NewListRow(v record.ListVersion, changes []procedure.ListChange) (ListRow, error) {
 	year, n, err := parseVersion(v.Version)
 	if err != nil {
@@ -62,6 +64,7 @@ func NewListRow(v record.ListVersion, changes []procedure.ListChange) (ListRow, 
 	}, err
 }
 
+// ToListVersion returns the version without its items.
 func (r ListRow) ToListVersion() (record.ListVersion, error) {
 	return record.ListVersion{
 		District:  r.District,
@@ -88,6 +91,7 @@ func numberAddedItems(version string, changes []procedure.ListChange) []procedur
 	return changes
 }
 
+// ItemNumber returns the number of the nth item that a version adds.
 func ItemNumber(version string, n int) string { return fmt.Sprintf("%s-%d", version, n) }
 
 // WritesOwnItem reports whether a change of the list adds or corrects the work that the case itself has applied for.

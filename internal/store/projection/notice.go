@@ -22,6 +22,7 @@ type NoticeRow struct {
 
 func (NoticeRow) TableName() string { return NoticesTable }
 
+// NewNoticeRow returns the row of a notice, whose search text has no identity numbers.
 func NewNoticeRow(number, id string, seq int64, n record.Notice) (NoticeRow, error) {
 	body, err := db.Encode(n)
 	shown := n.Masked()

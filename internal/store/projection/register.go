@@ -161,6 +161,7 @@ func (e *RegisterEntryRow) Fill(p procedure.Registered, values map[string]json.R
 	return err
 }
 
+// ComputeRowID returns the id of the register's row to which the entry belongs.
 func (e RegisterEntryRow) ComputeRowID() string {
 	return db.KeyOf(e.District, e.Register, e.Unit, cmp.Or(e.RowKey, e.Name))
 }
@@ -169,7 +170,7 @@ func (e RegisterEntryRow) ComputeRowID() string {
 // present district and a merged unit's successor.
 func SaveEntries(tx *gorm.DB, entries []RegisterEntryRow) error {
 	codes := db.Map(entries, func(e RegisterEntryRow) string { return e.Unit })
-	units, err := unittable.UnitsByCode(tx, codes)
+	units, err := unittable.ByCode(tx, codes)
 	if err != nil {
 		return err
 	}

@@ -13,6 +13,7 @@ import (
 // This file has the row types of the read tables (projections), which are computed from the events of cases. Body is
 // the JSON that a reader gets. The other columns exist so that lists can filter and sort.
 
+// CaseRow is a row of the table cases. Its body is a CaseDoc.
 type CaseRow struct {
 	Number        string `gorm:"primaryKey"`
 	Kind          string
@@ -47,6 +48,7 @@ func (r CaseRow) values() []any {
 	}
 }
 
+// HolderRow says that a post or user has held a case, and so sees it.
 type HolderRow struct {
 	CaseNumber string `gorm:"primaryKey"`
 	Unit       string `gorm:"primaryKey"`
@@ -61,6 +63,7 @@ const insertHolders = `INSERT INTO case_holders (case_number, unit, role, user_i
 
 func (r HolderRow) values() []any { return []any{r.CaseNumber, r.Unit, r.Role, r.UserID} }
 
+// TaskRow is a row of the table tasks. Its body is a TaskDoc.
 type TaskRow struct {
 	ID         string `gorm:"primaryKey"`
 	CaseNumber string
@@ -101,6 +104,7 @@ func (r TaskRow) values() []any {
 	}
 }
 
+// CopyRow is a row of the table copies. Its body is a record.Copy.
 type CopyRow struct {
 	CaseNumber string `gorm:"primaryKey"`
 	ID         string `gorm:"primaryKey"`
@@ -138,6 +142,7 @@ const upsertDeadlines = `INSERT INTO deadlines (case_number, id, seq, body, paus
 
 func (r deadlineRow) values() []any { return append(r.BodyRow.values(), r.Paused) }
 
+// WaitRow is a row of the table waits. Its body is a record.Wait.
 type WaitRow struct {
 	CaseNumber string `gorm:"primaryKey"`
 	ID         string `gorm:"primaryKey"`

@@ -116,6 +116,7 @@ type Shelf[V any] struct {
 	candidates map[string]*Item[V] // the current items, and some that were
 }
 
+// Item is one decoded row of a Shelf.
 type Item[V any] struct {
 	Seq   int64 // event that made it
 	Value V

@@ -58,6 +58,7 @@ var Epoch = calendar.Date{Year: 1970, Month: time.January, Day: 1}
 // DayNumber returns the number of days from 1 January 1970 to a date.
 func DayNumber(d calendar.Date) int64 { return int64(Epoch.DaysUntil(d)) }
 
+// DayNumberOf is DayNumber for the day of a moment.
 func DayNumberOf(t time.Time) int64 { return DayNumber(calendar.DateOf(t)) }
 
 // pauseSpan is a period in which the clock of a task was paused.

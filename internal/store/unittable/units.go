@@ -15,17 +15,17 @@ import (
 	"gongzhi/internal/store/db"
 )
 
-// UnitsBelow returns a subquery for the codes of a unit and of all units below it.
-func UnitsBelow(q *gorm.DB, unit string) *gorm.DB {
+// Below returns a subquery for the codes of a unit and of all units below it.
+func Below(q *gorm.DB, unit string) *gorm.DB {
 	root := db.Fresh(q).Table("units AS root").Select("root.path").Where("root.code = ?", unit)
 	return db.Fresh(q).Table("units").
 		Select("code").
 		Where("path >= (?) AND path < (?) || ?", root, root, string(db.MaxRune))
 }
 
-// UnitsUnderPath returns a subquery for the codes of the units whose path begins with prefix, as an indexed range
+// UnderPath returns a subquery for the codes of the units whose path begins with prefix, as an indexed range
 // without wildcards.
-func UnitsUnderPath(tx *gorm.DB, prefix string) *gorm.DB {
+func UnderPath(tx *gorm.DB, prefix string) *gorm.DB {
 	return db.Fresh(tx).Table("units").Select("code").Where("path >= ? AND path < ?", prefix, prefix+string(db.MaxRune))
 }
 
@@ -42,9 +42,9 @@ func InSubtree(column, unit string) db.Condition {
 	)
 }
 
-// UnitRow stores a record.Unit, a node in the tree of city, districts, departments, streets and communities. If two
+// Row stores a record.Unit, a node in the tree of city, districts, departments, streets and communities. If two
 // units of a district have the same name, Name includes a qualifier, so that every query tells them apart.
-type UnitRow struct {
+type Row struct {
 	Code       string `gorm:"primaryKey"`
 	Name       string
 	OwnName    string
@@ -58,9 +58,10 @@ type UnitRow struct {
 	Joined     bool
 }
 
-func (UnitRow) TableName() string { return "units" }
+func (Row) TableName() string { return "units" }
 
-func (r UnitRow) Unit() (u record.Unit, err error) {
+// Unit decodes the row.
+func (r Row) Unit() (u record.Unit, err error) {
 	u = record.Unit{
 		Code:       r.Code,
 		Name:       r.Name,
@@ -80,10 +81,10 @@ func (r UnitRow) Unit() (u record.Unit, err error) {
 }
 
 // PlainName returns the unit's name without the qualifier that tells it from namesakes.
-func (r UnitRow) PlainName() string { return cmp.Or(r.OwnName, r.Name) }
+func (r Row) PlainName() string { return cmp.Or(r.OwnName, r.Name) }
 
 // NameInCase returns the unit's name in a case: its present name, or the one that it had when the case was closed.
-func (r UnitRow) NameInCase(closed *time.Time) (string, error) {
+func (r Row) NameInCase(closed *time.Time) (string, error) {
 	if closed == nil || r.Former == "" {
 		return r.Name, nil
 	}
@@ -91,11 +92,11 @@ func (r UnitRow) NameInCase(closed *time.Time) (string, error) {
 	return u.NameAt(*closed), err
 }
 
-// UnitsByCode reads some units; unknown ones are left out.
-func UnitsByCode(tx *gorm.DB, codes []string) (map[string]UnitRow, error) {
-	units := map[string]UnitRow{}
+// ByCode reads some units; unknown ones are left out.
+func ByCode(tx *gorm.DB, codes []string) (map[string]Row, error) {
+	units := map[string]Row{}
 	for part := range slices.Chunk(slices.Compact(slices.Sorted(slices.Values(codes))), 500) {
-		var rows []UnitRow
+		var rows []Row
 		if err := db.Fresh(tx).Where("code IN ?", part).Find(&rows).Error; err != nil {
 			return nil, fmt.Errorf("read units: %w", err)
 		}

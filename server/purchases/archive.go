@@ -93,7 +93,7 @@ func (s *Service) archiveOffers(ctx context.Context, c record.Case, list *cases.
 					url.PathEscape(c.Number), i+1, j+1, round)
 				key = append(key, fmt.Sprintf("　第 %d 个文件：%s", j+1, oneLine(f.Name)))
 
-				which := &offerFileInput{
+				which := &OfferFileInput{
 					CasePath: rest.CasePath{Number: c.Number},
 					Round:    round,
 					Offer:    i + 1,
@@ -107,7 +107,7 @@ func (s *Service) archiveOffers(ctx context.Context, c record.Case, list *cases.
 					File:  true,
 					Label: fmt.Sprintf("%s的第 %d 个文件", label, j+1),
 					Content: func(ctx context.Context) ([]byte, error) {
-						_, content, err := s.openOfferFile(ctx, which)
+						_, content, err := s.Tenders.OpenOfferFile(ctx, which)
 						return content, err
 					},
 				})
@@ -128,7 +128,7 @@ func (s *Service) archiveOffers(ctx context.Context, c record.Case, list *cases.
 		}
 
 		for _, f := range offers.Body.Former {
-			what := "核对码 " + f.Fingerprint + "，" + preciseTime(f.Ended) + " 撤回或被替换，不予开启"
+			what := "核对码 " + f.Fingerprint + "，" + PreciseTime(f.Ended) + " 撤回或被替换，不予开启"
 			list.Add(part, cases.ArchiveFile{Name: "撤回、替换的一份", What: what, At: f.At, Link: page})
 		}
 
@@ -155,12 +155,12 @@ func (s *Service) archiveOffers(ctx context.Context, c record.Case, list *cases.
 func (s *Service) archiveUnopenedOffers(
 	ctx context.Context, c record.Case, round int, part string, list *cases.Archive,
 ) error {
-	v, err := s.loadVisibleOffers(ctx, c.Number, round)
-	if err != nil || v.last.No == 0 {
+	v, err := s.Tenders.LoadVisibleOffers(ctx, c.Number, round)
+	if err != nil || v.Last.No == 0 {
 		return err
 	}
 
-	receipts, err := s.Bidding.Unopened(ctx, v.last)
+	receipts, err := s.Bidding.Unopened(ctx, v.Last)
 	kind := archiveWordsOf(c).round
 	for i, r := range receipts {
 		list.Add(part, cases.ArchiveFile{
@@ -179,7 +179,7 @@ func formatOfferAsLines(o OpenedOffer, words archiveWords) []string {
 		words.firm + "：" + o.Supplier,
 		"统一社会信用代码：" + o.Code,
 		"联系人：" + o.Contact + " " + o.Phone,
-		"递交时间：" + preciseTime(o.At),
+		"递交时间：" + PreciseTime(o.At),
 		"核对码：" + o.Fingerprint,
 		"密封的" + words.price + "：" + rules.Yuan(o.Fen) + " 元",
 	}
@@ -203,7 +203,7 @@ func formatOfferAsLines(o OpenedOffer, words archiveWords) []string {
 
 // finalLines returns a round of final prices as lines of Chinese text, headed by name.
 func finalLines(name string, f FinalPriceRound) []string {
-	lines := []string{name, "截止时间：" + preciseTime(f.Until)}
+	lines := []string{name, "截止时间：" + PreciseTime(f.Until)}
 	for _, p := range f.Prices {
 		line := strings.TrimSpace(p.Supplier+" "+p.Code) + "：" +
 			map[string]string{"online": "网上提交", "paper": "书面提交", "left": "退出", "none": "没有提交"}[p.How]
@@ -211,7 +211,7 @@ func finalLines(name string, f FinalPriceRound) []string {
 			line += " " + rules.Yuan(p.Fen) + " 元"
 		}
 		if p.At != nil {
-			line += "，" + preciseTime(*p.At) + "，核对码 " + p.Fingerprint
+			line += "，" + PreciseTime(*p.At) + "，核对码 " + p.Fingerprint
 		}
 		lines = append(lines, line)
 	}
@@ -224,7 +224,7 @@ func (s *Service) archiveLetters(ctx context.Context, c record.Case, list *cases
 		return nil
 	}
 
-	letters, err := s.listCaseLetters(ctx, &rest.CasePath{Number: c.Number})
+	letters, err := s.Tenders.ListCaseLetters(ctx, &rest.CasePath{Number: c.Number})
 	if err != nil {
 		return err
 	}
@@ -238,7 +238,7 @@ func (s *Service) archiveLetters(ctx context.Context, c record.Case, list *cases
 				At:      l.At,
 				Link:    cases.CasePage(c.Number, ""),
 				Label:   l.Title,
-				Content: textFile(l.Title, firm+"："+l.Supplier, "收到时间："+preciseTime(l.At), "", l.Points),
+				Content: textFile(l.Title, firm+"："+l.Supplier, "收到时间："+PreciseTime(l.At), "", l.Points),
 			})
 		}
 	}
@@ -261,7 +261,7 @@ func (s *Service) linkedCases(ctx context.Context, c record.Case) (all []record.
 
 	letters, err := s.Bidding.Store.Letters(ctx, c.Number)
 	for _, l := range letters {
-		number, err := s.letterCaseNumber(ctx, l)
+		number, err := s.Tenders.LetterCaseNumber(ctx, l)
 		if err != nil {
 			return nil, err
 		}
@@ -287,7 +287,7 @@ func (s *Service) archiveRemedies(ctx context.Context, c record.Case, list *case
 	}
 
 	for _, child := range linked {
-		r, err := s.loadRemedy(ctx, child)
+		r, err := s.Tenders.LoadRemedy(ctx, child)
 		if err != nil {
 			return err
 		}
@@ -305,7 +305,7 @@ func (s *Service) archiveRemedies(ctx context.Context, c record.Case, list *case
 		}
 
 		for _, step := range r.Steps {
-			lines = append(lines, "", preciseTime(step.At)+"　"+step.Title+"："+step.Label, step.Opinion)
+			lines = append(lines, "", PreciseTime(step.At)+"　"+step.Title+"："+step.Label, step.Opinion)
 		}
 
 		list.Add(part, cases.ArchiveFile{
@@ -342,29 +342,29 @@ func (s *Service) archiveContracts(ctx context.Context, c record.Case, list *cas
 			continue
 		}
 
-		h, err := s.loadContract(ctx, summary.ID)
+		h, err := s.Ledger.LoadContract(ctx, summary.ID)
 		if err != nil {
 			return err
 		}
-		link, name := "/contracts/"+url.PathEscape(h.id), "合同 "+h.book.Number+" 的台账"
-		place := func(code string) string { return h.units[code].Name }
+		link, name := "/contracts/"+url.PathEscape(h.ID), "合同 "+h.Book.Number+" 的台账"
+		place := func(code string) string { return h.Units[code].Name }
 
 		list.Add("合同台账", cases.ArchiveFile{
 			Name:    name,
 			What:    "合同条款和全部登记记录",
-			At:      h.book.Entries[0].At,
+			At:      h.Book.Entries[0].At,
 			Link:    link,
 			Label:   oneLine(name),
 			Content: textFile(bookLines(h, place)...),
 		})
-		for _, e := range h.book.Entries {
+		for _, e := range h.Book.Entries {
 			if e.Work == nil { // records of service are many, and stand in the book
 				list.Add("合同台账", cases.ArchiveFile{
-					Name:  h.book.EntryTitle(e),
-					What:  h.book.DescribeEntry(e, place),
+					Name:  h.Book.EntryTitle(e),
+					What:  h.Book.DescribeEntry(e, place),
 					At:    e.At,
 					Link:  link,
-					Label: fmt.Sprintf("第 %d 笔　%s", e.Seq, h.book.EntryTitle(e)),
+					Label: fmt.Sprintf("第 %d 笔　%s", e.Seq, h.Book.EntryTitle(e)),
 				})
 			}
 		}
@@ -376,8 +376,8 @@ func oneLine(text string) string { return strings.Join(strings.Fields(text), " "
 
 // bookLines returns a contract's terms and entries as lines of Chinese text. place returns a community's
 // name by its code.
-func bookLines(h visibleContract, place func(code string) string) []string {
-	b := h.book
+func bookLines(h VisibleContract, place func(code string) string) []string {
+	b := h.Book
 	lines := []string{
 		"合同编号：" + b.Number,
 		"合同名称：" + b.Title,
@@ -405,7 +405,7 @@ func bookLines(h visibleContract, place func(code string) string) []string {
 	lines = append(lines, "")
 	for _, e := range b.Entries {
 		lines = append(lines, fmt.Sprintf("%d. %s　%s　%s：%s",
-			e.Seq, preciseTime(e.At), e.By.Name, b.EntryTitle(e), b.DescribeEntry(e, place))+
+			e.Seq, PreciseTime(e.At), e.By.Name, b.EntryTitle(e), b.DescribeEntry(e, place))+
 			procedure.DescribeDoubts(e.Warnings))
 	}
 
@@ -413,4 +413,35 @@ func bookLines(h visibleContract, place func(code string) string) []string {
 		lines = append(lines, fmt.Sprintf("第 %d 笔记录已在数据库中被改动，该笔及其后的记录未列出。", b.Broken))
 	}
 	return append(lines, "", "末笔摘要："+b.Head)
+}
+
+// archivePlacements adds where each notice appeared, and which required placements are not recorded.
+func (s *Service) archivePlacements(ctx context.Context, c record.Case, list *cases.Archive) error {
+	p, err := s.Tenders.LoadNotices(ctx, c)
+	for _, n := range p.Notices {
+		var lines []string
+		at := n.From
+		for _, r := range p.Records {
+			if r.Notice == n.ID {
+				lines, at = append(lines, r.By.Title()+" "+PreciseTime(r.At)+" 登记："+r.Text()), r.At
+			}
+		}
+
+		current, placed := p.Current[n.ID]
+		what := "未登记本公告在指定媒体的发布情况。"
+		if placed {
+			what = current.Text() + p.Duties[n.ID].Late
+		} else if !p.Duties[n.ID].Required && len(lines) == 0 {
+			continue
+		}
+
+		list.Add("公告", cases.ArchiveFile{
+			Name:    p.Label(n) + "的发布记录",
+			What:    what,
+			At:      at,
+			Link:    cases.CasePage(c.Number, "?tab=notices"),
+			Content: textFile(append([]string{n.Title, what, ""}, lines...)...),
+		})
+	}
+	return err
 }

@@ -46,3 +46,21 @@ func (s *Service) archiveProjectLinks(ctx context.Context, c record.Case, list *
 
 	return nil
 }
+
+// archiveParentLink links the archive of a lot or a renewal to the case that it continues, which has the
+// earlier documents.
+func (s *Service) archiveParentLink(ctx context.Context, c record.Case, list *cases.Archive) error {
+	if s.Hooks[c.Kind].Lots == nil || c.Parent == "" {
+		return nil
+	}
+	parent, err := s.Reader.Case(ctx, access.Everything, c.Parent)
+	if err == nil && parent.Kind == c.Kind {
+		list.Add("所属的采购", cases.ArchiveFile{
+			Name: parent.Number + " " + parent.Title,
+			What: "此前各环节的材料见该办件的档案",
+			At:   parent.StartedAt,
+			Link: cases.CasePage(parent.Number, ""),
+		})
+	}
+	return err
+}

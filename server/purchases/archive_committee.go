@@ -18,7 +18,7 @@ func (s *Service) archiveCommittee(ctx context.Context, c record.Case, list *cas
 		return nil
 	}
 
-	evaluation, err := s.getCaseEvaluation(ctx, &rest.CasePath{Number: c.Number})
+	evaluation, err := s.Tenders.GetCaseEvaluation(ctx, &rest.CasePath{Number: c.Number})
 	if err != nil {
 		return err
 	}
@@ -30,7 +30,7 @@ func (s *Service) archiveCommittee(ctx context.Context, c record.Case, list *cas
 		lines = append(lines, "", "评审人员："+m.Name)
 		for _, e := range m.History {
 			times = append(times, e.At)
-			lines = append(lines, strings.TrimSpace(preciseTime(e.At)+"　"+e.By+" "+e.What+" "+e.Text))
+			lines = append(lines, strings.TrimSpace(PreciseTime(e.At)+"　"+e.By+" "+e.What+" "+e.Text))
 		}
 	}
 

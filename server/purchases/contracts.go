@@ -149,11 +149,11 @@ type ContractRights struct {
 	Renumber bool `json:"renumber,omitempty" doc:"whether the caller may correct the contract's number, also after archiving"`
 }
 
-var serviceRecordRoles = []procedure.Role{procedure.StreetOffice, procedure.CommunityDirector}
+var ServiceRecordRoles = []procedure.Role{procedure.StreetOffice, procedure.CommunityDirector}
 
 // canSeeAnyUnit reports whether the user's scope or own post in a finance office covers one of the unit codes. The
 // finance department covers its district. Other permissions for only some procedures do not count.
-func (s *Service) canSeeAnyUnit(ctx context.Context, codes []string, units map[string]record.Unit) bool {
+func (s *ContractService) canSeeAnyUnit(ctx context.Context, codes []string, units map[string]record.Unit) bool {
 	var financed []string
 	for _, post := range access.From(ctx).Usable() {
 		if slices.Contains(procedure.FinanceRoles(), post.Role) {
@@ -188,7 +188,7 @@ func representsAnyUnit(ctx context.Context, codes []string, units map[string]rec
 
 // canSeeContract reports whether the user sees a contract. A deputy sees those that are not finished or await a
 // review, and those in which he has made an entry.
-func (s *Service) canSeeContract(ctx context.Context, b *contracts.Book, units map[string]record.Unit) bool {
+func (s *ContractService) canSeeContract(ctx context.Context, b *contracts.Book, units map[string]record.Unit) bool {
 	about := append([]string{b.Unit}, b.Communities...)
 	if s.canSeeAnyUnit(ctx, about, units) {
 		return true
@@ -199,7 +199,7 @@ func (s *Service) canSeeContract(ctx context.Context, b *contracts.Book, units m
 }
 
 // canSeeSummary reports whether the user sees a contract in lists.
-func (s *Service) canSeeSummary(ctx context.Context, c contracts.Summary, units map[string]record.Unit) bool {
+func (s *ContractService) canSeeSummary(ctx context.Context, c contracts.Summary, units map[string]record.Unit) bool {
 	about := append([]string{c.Unit}, c.Communities...)
 	return s.canSeeAnyUnit(ctx, about, units) || (hasWorkLeft(c) && representsAnyUnit(ctx, about, units))
 }
@@ -215,7 +215,7 @@ func isAnyWithin(units map[string]record.Unit, codes []string, top string) bool 
 
 // visibleContracts returns the contracts whose buyer or served communities the user may see. If unit is not empty, the
 // buyer or one of the communities must also be that unit or lie below it.
-func (s *Service) visibleContracts(ctx context.Context, unit string) ([]ContractRow, error) {
+func (s *ContractService) visibleContracts(ctx context.Context, unit string) ([]ContractRow, error) {
 	all, err := s.Contracts.Contracts(ctx)
 	if err != nil {
 		return nil, err
@@ -255,7 +255,7 @@ func (s *Service) visibleContracts(ctx context.Context, unit string) ([]Contract
 	return rows, nil
 }
 
-func (s *Service) listContracts(
+func (s *ContractService) listContracts(
 	ctx context.Context, in *contractsInput,
 ) (*rest.Reply[partial.Page[ContractRow]], error) {
 	rows, err := s.visibleContracts(ctx, in.Unit)
@@ -274,17 +274,17 @@ func (s *Service) listContracts(
 }
 
 // describeView says whether the session sees only some of the contracts of a unit, or without one, of its own area.
-func (s *Service) describeView(ctx context.Context, unit string) partial.View {
+func (s *ContractService) describeView(ctx context.Context, unit string) partial.View {
 	return partial.Describe(ctx, "合同", unit, func(area string) bool {
 		return s.canSeeAnyUnit(ctx, []string{area}, access.From(ctx).Units())
 	})
 }
 
-// visibleContract is a contract that the session sees, with the actors as which it may write each kind of entry.
-type visibleContract struct {
-	id                                      string
-	book                                    *contracts.Book
-	units                                   map[string]record.Unit
+// VisibleContract is a contract that the session sees, with the actors as which it may write each kind of entry.
+type VisibleContract struct {
+	ID                                      string
+	Book                                    *contracts.Book
+	Units                                   map[string]record.Unit
 	buyer, payer, serviceRecorder, reviewer procedure.Actor
 	may                                     ContractRights
 
@@ -293,27 +293,27 @@ type visibleContract struct {
 }
 
 // canRecordService reports whether the session may write and reverse the service records of a community.
-func (h visibleContract) canRecordService(community string) bool {
+func (h VisibleContract) canRecordService(community string) bool {
 	return h.may.Buy ||
-		(h.may.Serve && access.IsBelowAny(h.units[community].Path, []string{h.units[h.serviceRecorder.Unit].Path}))
+		(h.may.Serve && access.IsBelowAny(h.Units[community].Path, []string{h.Units[h.serviceRecorder.Unit].Path}))
 }
 
-// loadContract reads a contract with the session's rights to it. A contract that the session may not see is not found.
-func (s *Service) loadContract(ctx context.Context, id string) (h visibleContract, err error) {
-	h.id = id
-	if h.book, err = s.Contracts.Contract(ctx, id); err != nil {
+// LoadContract reads a contract with the session's rights to it. A contract that the session may not see is not found.
+func (s *ContractService) LoadContract(ctx context.Context, id string) (h VisibleContract, err error) {
+	h.ID = id
+	if h.Book, err = s.Contracts.Contract(ctx, id); err != nil {
 		return h, err
 	}
-	if h.units, err = s.Access.Units(ctx); err != nil {
+	if h.Units, err = s.Access.Units(ctx); err != nil {
 		return h, err
 	}
-	if !s.canSeeContract(ctx, h.book, h.units) {
+	if !s.canSeeContract(ctx, h.Book, h.Units) {
 		return h, procedure.Errorf(procedure.NotFound, contracts.CodeNone, "未找到该合同。")
 	}
-	if h.kase, err = s.loadContractCase(ctx, h.book); err != nil {
+	if h.kase, err = s.loadContractCase(ctx, h.Book); err != nil {
 		return h, err
 	}
-	if h.book, err = s.applyHolds(ctx, h.book, h.kase); err != nil {
+	if h.Book, err = s.applyHolds(ctx, h.Book, h.kase); err != nil {
 		return h, err
 	}
 	if h.closesTasks, err = s.closesTasks(ctx, h.kase); err != nil {
@@ -321,14 +321,14 @@ func (s *Service) loadContract(ctx context.Context, id string) (h visibleContrac
 	}
 
 	seats := access.From(ctx).Seats("") // a delegation that is limited to some procedures does not cover contracts
-	h.buyer, h.may.Buy = access.FindVoteActor(seats, access.Buyers, h.book.Unit, h.units)
-	h.reviewer, h.may.Review = access.FindVoteActor(seats, budgetReviewerRoles, h.book.Unit, h.units)
-	h.payer, h.may.Pay = findPayer(seats, h.book.Unit, h.units)
+	h.buyer, h.may.Buy = access.FindVoteActor(seats, access.Buyers, h.Book.Unit, h.Units)
+	h.reviewer, h.may.Review = access.FindVoteActor(seats, budgetReviewerRoles, h.Book.Unit, h.Units)
+	h.payer, h.may.Pay = findPayer(seats, h.Book.Unit, h.Units)
 
 	h.serviceRecorder, h.may.Serve = h.buyer, h.may.Buy
-	for _, community := range h.book.Communities {
+	for _, community := range h.Book.Communities {
 		if !h.may.Serve {
-			h.serviceRecorder, h.may.Serve = access.FindVoteActor(seats, serviceRecordRoles, community, h.units)
+			h.serviceRecorder, h.may.Serve = access.FindVoteActor(seats, ServiceRecordRoles, community, h.Units)
 		}
 	}
 
@@ -345,19 +345,19 @@ func findPayer(seats []access.Seat, buyer string, units map[string]record.Unit) 
 }
 
 // getContract returns the page of a visible contract, with what its case adds and what the user may do to each entry.
-func (s *Service) getContract(ctx context.Context, in *rest.IDPath) (*rest.Reply[ContractView], error) {
-	h, err := s.loadContract(ctx, in.ID)
+func (s *ContractService) getContract(ctx context.Context, in *rest.IDPath) (*rest.Reply[ContractView], error) {
+	h, err := s.LoadContract(ctx, in.ID)
 	if err != nil {
 		return nil, err
 	}
 
-	limits, err := s.loadLimits(ctx, h.book.Unit, h.book.Case)
+	limits, err := s.loadLimits(ctx, h.Book.Unit, h.Book.Case)
 	if err != nil {
 		return nil, err
 	}
 
 	v := s.contractView(h, limits)
-	if b := h.book; b.Case != "" && b.Channel != rules.Grant && !b.Void && v.Termination == nil {
+	if b := h.Book; b.Case != "" && b.Channel != rules.Grant && !b.Void && v.Termination == nil {
 		cancelled, err := s.isCancelledInCase(ctx, h)
 		if err != nil {
 			return nil, err
@@ -369,18 +369,18 @@ func (s *Service) getContract(ctx context.Context, in *rest.IDPath) (*rest.Reply
 		}
 	}
 
-	if isSettling, err := s.isBeingSettled(ctx, h.book.Case); err != nil {
+	if isSettling, err := s.isBeingSettled(ctx, h.Book.Case); err != nil {
 		return nil, err
 	} else if isSettling {
 		v.Dues = slices.DeleteFunc(v.Dues, func(d contracts.Due) bool { return d.Work })
 	}
-	if err := s.excuseAcceptances(ctx, h.book.Case, v.Dues); err != nil {
+	if err := s.excuseAcceptances(ctx, h.Book.Case, v.Dues); err != nil {
 		return nil, err
 	}
 	if err := s.addCaseState(ctx, h, &v); err != nil {
 		return nil, err
 	}
-	v.May.Renumber = h.may.Buy && !h.book.Void
+	v.May.Renumber = h.may.Buy && !h.Book.Void
 	if v.Cautions, err = s.listCautions(ctx, h); err != nil {
 		return nil, err
 	}
@@ -402,20 +402,20 @@ var ledgerAccounts = []contracts.Account{
 }
 
 // contractView builds a contract's page from its book alone.
-func (s *Service) contractView(h visibleContract, l contracts.Limits) ContractView {
-	book := h.book
-	place := func(code string) string { return h.units[code].Name }
+func (s *ContractService) contractView(h VisibleContract, l contracts.Limits) ContractView {
+	book := h.Book
+	place := func(code string) string { return h.Units[code].Name }
 	if book.Void {
 		h.may = ContractRights{}
 	}
 
 	view := ContractView{
-		ID:          h.id,
+		ID:          h.ID,
 		Terms:       book.Terms,
 		Channel:     book.Channel.Label(),
 		Buyer:       place(book.Unit),
 		Places:      []ContractPlace{},
-		Total:       book.Summary(h.id).Price,
+		Total:       book.Summary(h.ID).Price,
 		Stages:      book.Stages,
 		Dues:        book.Dues(calendar.DateOf(s.Clock.Now()), l),
 		Years:       []ContractYear{},
@@ -521,21 +521,21 @@ func (s *Service) contractView(h visibleContract, l contracts.Limits) ContractVi
 
 // addLineActions marks the entries in v.Lines that the user may reverse, report as returned or review, and
 // refreshes Demands (see recheckReview) if pending.
-func (s *Service) addLineActions(ctx context.Context, h visibleContract, v *ContractView) (err error) {
-	rows := h.book.ListPayments(h.id)
+func (s *ContractService) addLineActions(ctx context.Context, h VisibleContract, v *ContractView) (err error) {
+	rows := h.Book.ListPayments(h.ID)
 	for i := range v.Lines {
 		line := &v.Lines[i]
-		e := h.book.Entries[line.Seq-1]
-		if h.may.Pay && h.book.Returnable(e.Seq) {
-			isOwn := func(row payments.Row) bool { return row.ID == contracts.PaymentID(h.id, e.Seq) }
+		e := h.Book.Entries[line.Seq-1]
+		if h.may.Pay && h.Book.Returnable(e.Seq) {
+			isOwn := func(row payments.Row) bool { return row.ID == contracts.PaymentID(h.ID, e.Seq) }
 			line.Returnable = slicex.First(rows, isOwn)
 		}
 		if line.Slip, err = s.mayReadSlip(ctx, h, e.Seq); err != nil {
 			return err
 		}
 
-		isSealed := v.Closed || h.book.IsSealedAgainst(contracts.Entry{Undo: &contracts.Undo{Seq: e.Seq}})
-		undoable := h.book.Undoable(line.Seq) && !isSealed
+		isSealed := v.Closed || h.Book.IsSealedAgainst(contracts.Entry{Undo: &contracts.Undo{Seq: e.Seq}})
+		undoable := h.Book.Undoable(line.Seq) && !isSealed
 		line.Undo = undoable && (e.Payment != nil || e.Return != nil)
 		isBuyerOrPayer := v.May.Buy || (v.May.Pay && e.IsOfPayer())
 
@@ -554,7 +554,7 @@ func (s *Service) addLineActions(ctx context.Context, h visibleContract, v *Cont
 			return err
 		}
 
-		line.Review = may && !h.book.IsAuthor(line.Seq, by)
+		line.Review = may && !h.Book.IsAuthor(line.Seq, by)
 		current, err := s.recheckReview(ctx, h, contracts.Review{Seq: line.Seq})
 		if err != nil {
 			return err

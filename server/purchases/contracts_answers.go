@@ -19,7 +19,7 @@ import (
 // answer.
 
 // loadCaseEntries returns the entries that the answers of a contract's open case have made or will make.
-func (s *Service) loadCaseEntries(
+func (s *ContractService) loadCaseEntries(
 	ctx context.Context, c record.Case, b *contracts.Book,
 ) ([]purchases.CaseEntry, error) {
 	entries := s.Hooks[c.Kind].CaseEntries
@@ -31,12 +31,12 @@ func (s *Service) loadCaseEntries(
 
 // enterAnswers makes the entries of a case's answers in the name of those who gave them. First it reverses those whose
 // answer now has another day. If the book refuses that, because money has moved, the entry stands.
-func (s *Service) enterAnswers(ctx context.Context, c record.Case) error {
+func (s *ContractService) enterAnswers(ctx context.Context, c record.Case) error {
 	if s.Hooks[c.Kind].CaseEntries == nil || !c.State.Open() {
 		return nil
 	}
 
-	id, err := s.findContractID(ctx, c.Number)
+	id, err := s.FindContractID(ctx, c.Number)
 	if err != nil || id == "" {
 		return err
 	}
@@ -90,30 +90,35 @@ func (s *Service) enterAnswers(ctx context.Context, c record.Case) error {
 }
 
 // reverseReplaced reverses the entry of an answer that e replaces, if there is one and the book would then admit e.
-func (s *Service) reverseReplaced(ctx context.Context, h visibleContract, e contracts.Entry) error {
-	undo, replaces := h.book.ReplacedBy(e)
+func (s *ContractService) reverseReplaced(ctx context.Context, h VisibleContract, e contracts.Entry) error {
+	undo, replaces := h.Book.ReplacedBy(e)
 	if !replaces {
 		return nil
 	}
 
-	limits, err := s.loadLimits(ctx, h.book.Unit, h.book.Case)
+	limits, err := s.loadLimits(ctx, h.Book.Unit, h.Book.Case)
 	if err != nil {
 		return err
 	}
 
-	trial := h.book
+	trial := h.Book
 	for _, next := range []contracts.Entry{undo, e} {
 		if trial, _, err = trial.Add(next, limits, calendar.DateOf(s.Clock.Now())); err != nil {
 			return err
 		}
 	}
 
-	_, err = s.appendEntry(ctx, h.id, h.buyer, h.book.Terms, undo)
+	_, err = s.appendEntry(ctx, h.ID, h.buyer, h.Book.Terms, undo)
 	return err
 }
 
 // addEntriesOfCase marks in v the entries that the case has yet to make, so that the page does not ask for them.
-func (s *Service) addEntriesOfCase(ctx context.Context, c record.Case, b *contracts.Book, v *ContractView) error {
+func (s *ContractService) addEntriesOfCase(
+	ctx context.Context,
+	c record.Case,
+	b *contracts.Book,
+	v *ContractView,
+) error {
 	entries, err := s.loadCaseEntries(ctx, c, b)
 	for _, e := range entries {
 		switch {

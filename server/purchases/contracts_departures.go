@@ -14,7 +14,7 @@ import (
 
 // loadApprovedTerms returns what a case has approved, or nil for the zero case. If e registers the contract by hand,
 // the result also has the times of the case's signing.
-func (s *Service) loadApprovedTerms(
+func (s *ContractService) loadApprovedTerms(
 	ctx context.Context, kase record.Case, e contracts.Entry,
 ) (*purchases.ApprovedTerms, error) {
 	read := s.Hooks[kase.Kind].ApprovedTerms
@@ -33,7 +33,7 @@ func (s *Service) loadApprovedTerms(
 }
 
 // loadSignedTimes returns the times that a case has signed, or none if it has cancelled the contract with these terms.
-func (s *Service) loadSignedTimes(
+func (s *ContractService) loadSignedTimes(
 	ctx context.Context, kase record.Case, terms contracts.Terms,
 ) (purchases.SignedTimes, error) {
 	signed, err := s.Hooks[kase.Kind].SignedContract(ctx, kase.Number)
@@ -46,7 +46,7 @@ func (s *Service) loadSignedTimes(
 
 // requestReviewOfDepartures marks an entry for the head's review if it departs from what its case has approved, and
 // that case has such reviews. An entry that is marked already gets the departures as its reason.
-func (s *Service) requestReviewOfDepartures(
+func (s *ContractService) requestReviewOfDepartures(
 	ctx context.Context, kase record.Case, b *contracts.Book, e *contracts.Entry,
 ) error {
 	isReviewed, err := s.isAsToday(ctx, kase, purchases.UnreviewedDepartures)
@@ -66,17 +66,17 @@ func (s *Service) requestReviewOfDepartures(
 
 // warnOfDepartures adds to the lines of an unfinished contract the departures that nobody reviews, so that the payer
 // reads them before he pays.
-func (s *Service) warnOfDepartures(ctx context.Context, h visibleContract, v *ContractView) error {
+func (s *ContractService) warnOfDepartures(ctx context.Context, h VisibleContract, v *ContractView) error {
 	if v.Finished {
 		return nil
 	}
-	approved, err := s.loadApprovedTerms(ctx, h.kase, h.book.Entries[0])
+	approved, err := s.loadApprovedTerms(ctx, h.kase, h.Book.Entries[0])
 	if err != nil {
 		return err
 	}
 
 	for i, line := range v.Lines {
-		v.Lines[i].Warnings = slices.Concat(line.Warnings, h.book.FindUnreviewedDepartures(line.Seq, approved))
+		v.Lines[i].Warnings = slices.Concat(line.Warnings, h.Book.FindUnreviewedDepartures(line.Seq, approved))
 	}
 	return nil
 }

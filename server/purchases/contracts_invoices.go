@@ -3,6 +3,7 @@ package purchases
 import (
 	"context"
 
+	"gongzhi/internal/cases"
 	"gongzhi/internal/cases/invoices"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/purchases/contracts"
@@ -12,8 +13,8 @@ import (
 // This file adds the invoices of contracts' payments to those that the case service compares within a district, and
 // checks a payment's invoice and payee before it is made.
 
-// listPaidInvoices returns the invoices of all contracts, without those whose terms were altered in the database.
-func (s *Service) listPaidInvoices(ctx context.Context) (uses []invoices.Use, _ error) {
+// ListPaidInvoices returns the invoices of all contracts, without those whose terms were altered in the database.
+func (s *ContractService) ListPaidInvoices(ctx context.Context) (uses []invoices.Use, _ error) {
 	all, err := s.Contracts.Contracts(ctx)
 	if err != nil {
 		return nil, err
@@ -35,7 +36,7 @@ func (s *Service) listPaidInvoices(ctx context.Context) (uses []invoices.Use, _ 
 }
 
 // doubtInvoice adds a warning to e if it pays an invoice that is claimed or paid outside its contract.
-func (s *Service) doubtInvoice(ctx context.Context, b *contracts.Book, e *contracts.Entry) error {
+func (s *ContractService) doubtInvoice(ctx context.Context, b *contracts.Book, e *contracts.Entry) error {
 	own := invoices.Use{Unit: b.Unit, Contract: b.Number, Invoices: e.Payment.Invoices()}
 	doubts, err := s.Cases.Invoices().DoubtPaid(ctx, own)
 	e.Warnings = append(e.Warnings, doubts...)
@@ -56,8 +57,11 @@ type PayeeCheck struct {
 }
 
 // checkPayment returns the doubts that a payment would raise about its invoice and its payee. It stores nothing.
-func (s *Service) checkPayment(ctx context.Context, in *rest.IDBody[PlannedPayment]) (*rest.Reply[PayeeCheck], error) {
-	contract, err := s.loadContract(ctx, in.ID)
+func (s *ContractService) checkPayment(
+	ctx context.Context,
+	in *rest.IDBody[PlannedPayment],
+) (*rest.Reply[PayeeCheck], error) {
+	contract, err := s.LoadContract(ctx, in.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -67,7 +71,7 @@ func (s *Service) checkPayment(ctx context.Context, in *rest.IDBody[PlannedPayme
 
 	plan := in.Body
 	payment := contracts.Payment{Fen: plan.Fen, Invoice: plan.Invoice, Payee: plan.Payee, Account: plan.Account}
-	entry := contracts.Entry{Payment: &payment, Warnings: contract.book.PayeeDoubts(payment)}
-	err = s.doubtInvoice(ctx, contract.book, &entry)
+	entry := contracts.Entry{Payment: &payment, Warnings: contract.Book.PayeeDoubts(payment)}
+	err = s.doubtInvoice(ctx, contract.Book, &entry)
 	return rest.Answer(PayeeCheck{Findings: append([]procedure.Finding{}, entry.Warnings...)}), err
 }

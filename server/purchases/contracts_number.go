@@ -15,22 +15,21 @@ import (
 // This file checks a task's form before it is submitted, above all that the buyer has no other contract with the
 // number that was typed. A finding is a message about the form, and a blocking one prevents its submission.
 
-// completeForm returns a task's form as it will be submitted, with findings. Where a contract's number is
-// entered, it returns a blocking finding if that is taken. At the evaluation it adds the stored marks and the signs of
-// collusion to the form.
-func (s *Service) completeForm(
+// CheckTypedNumber returns a blocking finding if a task's form has a contract's number that is taken. isAsked is false
+// if the task does not ask for such a number.
+func (s *ContractService) CheckTypedNumber(
 	ctx context.Context, c record.Case, t record.Task, form json.RawMessage,
-) (json.RawMessage, []procedure.Finding, error) {
+) (_ []procedure.Finding, isAsked bool, _ error) {
 	p, _ := s.Cases.Procedure(c.Kind)
 	paysSmall := c.Kind == purchases.Small && t.Stage == purchases.SmallPayment
 	if paysSmall || slices.Contains(p.Writable(t.Stage), "own_contract") {
 		found, err := s.checkOwnContract(ctx, c, form)
-		return form, found, err
+		return found, true, err
 	}
 
 	const field = "contract_no"
 	if !slices.Contains(p.Writable(t.Stage), field) {
-		return s.completeReport(ctx, c, t, form)
+		return nil, false, nil
 	}
 	other, err := s.findContractByNumber(ctx, c, typedNumber(form))
 
@@ -40,12 +39,16 @@ func (s *Service) completeForm(
 			other.Number, other.Title)
 	}
 
-	return form, found, err
+	return found, true, err
 }
 
 // findContractByNumber returns the buyer's contract with a number, or nil. It skips void contracts and the one
 // in force of case c.
-func (s *Service) findContractByNumber(ctx context.Context, c record.Case, number string) (*contracts.Summary, error) {
+func (s *ContractService) findContractByNumber(
+	ctx context.Context,
+	c record.Case,
+	number string,
+) (*contracts.Summary, error) {
 	if oneLine(number) == "" {
 		return nil, nil
 	}

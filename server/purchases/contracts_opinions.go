@@ -13,18 +13,22 @@ import (
 // give their opinions. This file shows these to the buyer and copies them into the record of the acceptance.
 
 // loadOpinions returns the communities' answers in the contract's case about the milestone at a position, from 1.
-func (s *Service) loadOpinions(ctx context.Context, h visibleContract, milestone int) ([]purchases.Opinion, error) {
+func (s *ContractService) loadOpinions(
+	ctx context.Context,
+	h VisibleContract,
+	milestone int,
+) ([]purchases.Opinion, error) {
 	heard := s.Hooks[h.kase.Kind].Heard
 	if heard == nil {
 		return nil, nil
 	}
-	return heard(ctx, h.book.Case, h.book.BookedMilestone(milestone))
+	return heard(ctx, h.Book.Case, h.Book.BookedMilestone(milestone))
 }
 
 // communityFeedback returns the communities' answers about the first milestone that awaits acceptance. Only
 // the buyer gets any.
-func (s *Service) communityFeedback(ctx context.Context, h visibleContract) ([]string, error) {
-	open := slices.IndexFunc(h.book.Stages, func(stage contracts.Stage) bool { return !stage.Settled() })
+func (s *ContractService) communityFeedback(ctx context.Context, h VisibleContract) ([]string, error) {
+	open := slices.IndexFunc(h.Book.Stages, func(stage contracts.Stage) bool { return !stage.Settled() })
 	if !h.may.Buy || open < 0 {
 		return nil, nil
 	}
@@ -34,9 +38,9 @@ func (s *Service) communityFeedback(ctx context.Context, h visibleContract) ([]s
 
 // addCommunityOpinions writes into the acceptance e what the communities have said about its milestone, in the case and
 // in their records of service. It warns if one of them is dissatisfied and every item passes.
-func (s *Service) addCommunityOpinions(ctx context.Context, h visibleContract, e *contracts.Entry) error {
+func (s *ContractService) addCommunityOpinions(ctx context.Context, h VisibleContract, e *contracts.Entry) error {
 	a := e.Acceptance
-	if a.Milestone < 1 || a.Milestone > len(h.book.Stages) { // the book refuses it
+	if a.Milestone < 1 || a.Milestone > len(h.Book.Stages) { // the book refuses it
 		return nil
 	}
 
@@ -53,8 +57,8 @@ func (s *Service) addCommunityOpinions(ctx context.Context, h visibleContract, e
 		}
 	}
 
-	for _, heard := range h.book.Stages[a.Milestone-1].Heard {
-		e.Said = append(e.Said, h.units[heard.Community].Name+"："+oneLine(heard.Opinion))
+	for _, heard := range h.Book.Stages[a.Milestone-1].Heard {
+		e.Said = append(e.Said, h.Units[heard.Community].Name+"："+oneLine(heard.Opinion))
 	}
 	return nil
 }

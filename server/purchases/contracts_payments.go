@@ -17,7 +17,7 @@ import (
 )
 
 // bookPayments is the payments.Source of the contracts' books.
-type bookPayments struct{ *Service }
+type bookPayments struct{ *ContractService }
 
 // List implements payments.Source.
 func (s bookPayments) List(ctx context.Context, f payments.Filter) (rows []payments.Row, _ error) {
@@ -59,7 +59,7 @@ func (s bookPayments) listUnregistered(ctx context.Context, f payments.Filter) (
 
 	f.From = calendar.Date{}
 	for _, kase := range list {
-		signed, err := s.loadSignedContract(ctx, kase)
+		signed, err := s.LoadSignedContract(ctx, kase)
 		if err := damage.Skip(ctx, err); err != nil {
 			return nil, err
 		}
@@ -153,7 +153,7 @@ func (s bookPayments) applyCaseToDueRows(
 		return slices.DeleteFunc(rows, isDue), damage.Skip(ctx, err)
 	}
 
-	cautions, err := s.listCautions(ctx, visibleContract{book: c.book, kase: c.kase})
+	cautions, err := s.listCautions(ctx, VisibleContract{Book: c.book, kase: c.kase})
 	for i, row := range rows {
 		if isDue(row) {
 			rows[i].Notes = append(row.Notes, cautions...)
@@ -178,14 +178,14 @@ func (s bookPayments) Return(ctx context.Context, id string, r payments.Return) 
 
 // mayReadSlip reports whether an entry has a slip of the bank that the session may download. A slip shows the account,
 // so it is only for those who pay, review or audit.
-func (s *Service) mayReadSlip(ctx context.Context, h visibleContract, seq int) (bool, error) {
-	if !h.book.HasEntry(seq) || h.book.Entries[seq-1].BankReturn == nil {
+func (s *ContractService) mayReadSlip(ctx context.Context, h VisibleContract, seq int) (bool, error) {
+	if !h.Book.HasEntry(seq) || h.Book.Entries[seq-1].BankReturn == nil {
 		return false, nil
 	}
 
-	district := access.DistrictOf(h.book.Unit, h.units)
+	district := access.DistrictOf(h.Book.Unit, h.Units)
 	audits := func(post record.Post) bool {
-		return post.Role == procedure.Auditor && access.DistrictOf(post.Unit, h.units) == district
+		return post.Role == procedure.Auditor && access.DistrictOf(post.Unit, h.Units) == district
 	}
 	if h.may.Pay || slices.ContainsFunc(access.From(ctx).Usable(), audits) {
 		return true, nil
@@ -199,8 +199,8 @@ type slipInput struct {
 	Seq int `path:"seq" doc:"the sequence number of the entry that reports the return"`
 }
 
-func (s *Service) downloadSlip(ctx context.Context, in *slipInput) (*rest.Stream, error) {
-	h, err := s.loadContract(ctx, in.ID)
+func (s *ContractService) downloadSlip(ctx context.Context, in *slipInput) (*rest.Stream, error) {
+	h, err := s.LoadContract(ctx, in.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -212,7 +212,7 @@ func (s *Service) downloadSlip(ctx context.Context, in *slipInput) (*rest.Stream
 		return nil, procedure.Errorf(procedure.NotFound, record.CodeAttachment, "未找到该退票回单，或您无权查看。")
 	}
 
-	slip, err := s.Reader.Attachment(ctx, h.book.Entries[in.Seq-1].BankReturn.Slip)
+	slip, err := s.Reader.Attachment(ctx, h.Book.Entries[in.Seq-1].BankReturn.Slip)
 	if err != nil {
 		return nil, err
 	}
@@ -222,3 +222,6 @@ func (s *Service) downloadSlip(ctx context.Context, in *slipInput) (*rest.Stream
 	}
 	return rest.StoredFile(s.Logger, slip.Name, slip.Type, slip.Size, content), nil
 }
+
+// Payments returns the payments under contracts, as a source for the list of all payments.
+func (s *ContractService) Payments() payments.Source { return bookPayments{s} }

@@ -21,7 +21,7 @@ import (
 //
 // It sets the case's values and the warnings in e, and marks e for review if it departs from what the case has
 // approved, or if its signing was irregular.
-func (s *Service) checkTermsAgainstCase(ctx context.Context, id, replaced string, e *contracts.Entry) error {
+func (s *ContractService) checkTermsAgainstCase(ctx context.Context, id, replaced string, e *contracts.Entry) error {
 	terms := *e.Agreed
 	kase, err := s.Access.VisibleCase(ctx, terms.Case)
 	if err != nil {
@@ -47,7 +47,7 @@ func (s *Service) checkTermsAgainstCase(ctx context.Context, id, replaced string
 			terms.Case)
 	}
 
-	switch other, err := s.findContractID(ctx, terms.Case); {
+	switch other, err := s.FindContractID(ctx, terms.Case); {
 	case err != nil:
 		return err
 	case other != "" && other != id && other != replaced:
@@ -87,8 +87,8 @@ func (s *Service) checkTermsAgainstCase(ctx context.Context, id, replaced string
 // findBookAwaitingCode returns the id of a case's contract if that was registered automatically, still follows the
 // case, and lacks the provider's credit code (its national identifier). Otherwise it returns "". A registration by
 // hand replaces such a contract.
-func (s *Service) findBookAwaitingCode(ctx context.Context, number string) (string, error) {
-	id, err := s.findContractID(ctx, number)
+func (s *ContractService) findBookAwaitingCode(ctx context.Context, number string) (string, error) {
+	id, err := s.FindContractID(ctx, number)
 	if err != nil || id == "" {
 		return "", err
 	}
@@ -102,7 +102,7 @@ func (s *Service) findBookAwaitingCode(ctx context.Context, number string) (stri
 // checkTermsWithoutCase checks a contract without a case against the purchase limits, together with all other
 // purchases of its buyer and of the units merged into it. It completes the entry with its warnings and with what a
 // case would have required.
-func (s *Service) checkTermsWithoutCase(
+func (s *ContractService) checkTermsWithoutCase(
 	ctx context.Context, id string, e *contracts.Entry, who procedure.Filer, l contracts.Limits,
 ) error {
 	terms := *e.Agreed
@@ -129,20 +129,20 @@ func (s *Service) checkTermsWithoutCase(
 
 // checkSupplementWithoutCase checks a supplement to a contract without a case against the purchase limit, and
 // marks it for review.
-func (s *Service) checkSupplementWithoutCase(ctx context.Context, h visibleContract, e *contracts.Entry) error {
-	b := h.book
+func (s *ContractService) checkSupplementWithoutCase(ctx context.Context, h VisibleContract, e *contracts.Entry) error {
+	b := h.Book
 	if e.Supplement == nil || b.Case != "" ||
 		slices.ContainsFunc(b.Entries, func(o contracts.Entry) bool { return o.Key == e.Key }) {
 		return nil
 	}
 
-	who := procedure.Filer{Actor: h.buyer, District: access.DistrictOf(b.Unit, h.units)}
+	who := procedure.Filer{Actor: h.buyer, District: access.DistrictOf(b.Unit, h.Units)}
 	limits, err := s.loadLimits(ctx, b.Unit, "")
 	if err != nil {
 		return err
 	}
 
-	earlier, err := s.otherPurchases(ctx, h.id, b.Unit, who)
+	earlier, err := s.otherPurchases(ctx, h.ID, b.Unit, who)
 	if err != nil {
 		return err
 	}
@@ -158,7 +158,11 @@ func (s *Service) checkSupplementWithoutCase(ctx context.Context, h visibleContr
 
 // otherPurchases returns the purchases that count towards a buyer's limits: those in the cases of the buyer who, and
 // those in the contract books of unit and of the units merged into it. It leaves out the contract with the given id.
-func (s *Service) otherPurchases(ctx context.Context, id, unit string, who procedure.Filer) ([]rules.Bought, error) {
+func (s *ContractService) otherPurchases(
+	ctx context.Context,
+	id, unit string,
+	who procedure.Filer,
+) ([]rules.Bought, error) {
 	var earlier []rules.Bought
 	for _, hooks := range s.Hooks {
 		if hooks.Purchases != nil {
@@ -190,7 +194,7 @@ func (s *Service) otherPurchases(ctx context.Context, id, unit string, who proce
 // warnOfProviderCode adds a warning to e if the provider's credit code belongs to a supplier account that has another
 // name and an unrejected mandate. Only suppliers with whom the buyer deals count, or the warning would reveal who has
 // registered to bid.
-func (s *Service) warnOfProviderCode(ctx context.Context, e *contracts.Entry) error {
+func (s *ContractService) warnOfProviderCode(ctx context.Context, e *contracts.Entry) error {
 	p := e.Agreed.Provider
 	owner, _, err := s.Bidding.Store.Supplier(ctx, p.Code)
 	if procedure.AsError(err) != nil { // nobody has registered it
@@ -200,7 +204,7 @@ func (s *Service) warnOfProviderCode(ctx context.Context, e *contracts.Entry) er
 		return err
 	}
 
-	known, err := s.loadDealtSupplier(ctx, owner.ID)
+	known, err := s.Suppliers.LoadDealtSupplier(ctx, owner.ID)
 	if procedure.AsError(err) != nil {
 		return nil
 	}
@@ -216,8 +220,8 @@ func (s *Service) warnOfProviderCode(ctx context.Context, e *contracts.Entry) er
 // checkContractInForce refuses an acceptance, a payment or an ordinary termination if a remedy has cancelled the
 // contract in its case. If the case has not cancelled the contract, it refuses a termination on the ground
 // contracts.Annulled.
-func (s *Service) checkContractInForce(ctx context.Context, h visibleContract, e ContractEntry) error {
-	b := h.book
+func (s *ContractService) checkContractInForce(ctx context.Context, h VisibleContract, e ContractEntry) error {
+	b := h.Book
 	dependsOnContract := e.Acceptance != nil || e.Payment != nil || e.Termination != nil || e.Reduction != nil
 	if s.Hooks[h.kase.Kind].SignedContract == nil || b.Termination() != nil || !dependsOnContract {
 		return nil
@@ -241,8 +245,8 @@ func (s *Service) checkContractInForce(ctx context.Context, h visibleContract, e
 
 // checkSettlement refuses to settle a grant before its project ends, unless all work is accepted: then it only
 // adds a warning to e.
-func (s *Service) checkSettlement(ctx context.Context, h visibleContract, e *contracts.Entry) error {
-	b, checkSettlement := h.book, s.Hooks[h.kase.Kind].CheckSettlement
+func (s *ContractService) checkSettlement(ctx context.Context, h VisibleContract, e *contracts.Entry) error {
+	b, checkSettlement := h.Book, s.Hooks[h.kase.Kind].CheckSettlement
 	if e.Settlement == nil || !b.Unsettled() || checkSettlement == nil {
 		return nil
 	}
@@ -260,11 +264,11 @@ func cancelledText(b *contracts.Book) string {
 }
 
 // isCancelledInCase reports whether a remedy has cancelled a contract. It is false if no case records the signing.
-func (s *Service) isCancelledInCase(ctx context.Context, h visibleContract) (bool, error) {
+func (s *ContractService) isCancelledInCase(ctx context.Context, h VisibleContract) (bool, error) {
 	signedContract := s.Hooks[h.kase.Kind].SignedContract
 	if signedContract == nil {
 		return false, nil
 	}
-	signed, err := signedContract(ctx, h.book.Case)
-	return signed == nil || h.book.Signed.Before(signed.Earliest), err
+	signed, err := signedContract(ctx, h.Book.Case)
+	return signed == nil || h.Book.Signed.Before(signed.Earliest), err
 }

@@ -26,9 +26,9 @@ func typedNumber(form json.RawMessage) string {
 
 // checkRenumbering refuses a user's correction of a number that is the case's, or to that of a small purchase's
 // contract.
-func (s *Service) checkRenumbering(ctx context.Context, contract visibleContract, e *contracts.Entry) error {
+func (s *ContractService) checkRenumbering(ctx context.Context, contract VisibleContract, e *contracts.Entry) error {
 	e.Renumbering.Number = oneLine(e.Renumbering.Number)
-	if slices.ContainsFunc(contract.book.Entries, func(o contracts.Entry) bool { return o.Key == e.Key }) {
+	if slices.ContainsFunc(contract.Book.Entries, func(o contracts.Entry) bool { return o.Key == e.Key }) {
 		return nil
 	}
 	if contract.kase.Number == "" {
@@ -36,17 +36,17 @@ func (s *Service) checkRenumbering(ctx context.Context, contract visibleContract
 	}
 
 	form, err := s.Cases.Reader.CaseForm(ctx, contract.kase.Number)
-	if err == nil && typedNumber(form) == contract.book.Number {
+	if err == nil && typedNumber(form) == contract.Book.Number {
 		return procedure.Conflictf(contracts.CodePurchase,
 			"合同编号在办件 %s 中填写。请在该办件中点击「更正」，台账随后同步。", contract.kase.Number)
 	}
 	return err
 }
 
-// followNumber corrects the number in the book of a case's contract, if that has a number which the case no longer has.
+// FollowNumber corrects the number in the book of a case's contract, if that has a number which the case no longer has.
 // It leaves alone a book that registerSigned replaces.
-func (s *Service) followNumber(ctx context.Context, c record.Case) error {
-	id, err := s.findContractID(ctx, c.Number)
+func (s *ContractService) FollowNumber(ctx context.Context, c record.Case) error {
+	id, err := s.FindContractID(ctx, c.Number)
 	if err != nil || id == "" {
 		return err
 	}

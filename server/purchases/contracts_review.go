@@ -23,7 +23,7 @@ var budgetReviewerRoles = []procedure.Role{procedure.StreetHead, procedure.Stree
 
 // requireSecondPerson refuses an approval from another account that the entry's author controls. The book itself
 // refuses self-approval.
-func (s *Service) requireSecondPerson(ctx context.Context, b *contracts.Book, r contracts.Review) error {
+func (s *ContractService) requireSecondPerson(ctx context.Context, b *contracts.Book, r contracts.Review) error {
 	if !r.Approved || !b.AwaitsReview(r.Seq) {
 		return nil
 	}
@@ -53,7 +53,7 @@ func (s *Service) requireSecondPerson(ctx context.Context, b *contracts.Book, r 
 }
 
 // describeCaseDemands says in Chinese what a case would have required of a contract that has none.
-func (s *Service) describeCaseDemands(
+func (s *ContractService) describeCaseDemands(
 	ctx context.Context, t contracts.Terms, who procedure.Filer, l contracts.Limits, earlier []rules.Bought,
 ) (string, error) {
 	if t.Channel == rules.Grant {
@@ -88,19 +88,19 @@ func (s *Service) describeCaseDemands(
 // supplement that r reviews; it returns "" for other entries and for a contract with a case. It refuses an approval
 // with which the year's below-limit purchases would reach the purchase limit. Contracts that are not approved do not
 // count towards that sum. A contract that broke a limit when it was registered is approved only if it no longer does.
-func (s *Service) recheckReview(ctx context.Context, h visibleContract, r contracts.Review) (string, error) {
-	b := h.book
+func (s *ContractService) recheckReview(ctx context.Context, h VisibleContract, r contracts.Review) (string, error) {
+	b := h.Book
 	if b.Case != "" || !b.IsAgreement(r.Seq) || !b.AwaitsReview(r.Seq) || b.ConcernsAlreadyPaid(r.Seq) {
 		return "", nil
 	}
 
-	who := procedure.Filer{Actor: procedure.Actor{Unit: b.Unit}, District: access.DistrictOf(b.Unit, h.units)}
+	who := procedure.Filer{Actor: procedure.Actor{Unit: b.Unit}, District: access.DistrictOf(b.Unit, h.Units)}
 	limits, err := s.loadLimits(ctx, b.Unit, "")
 	if err != nil {
 		return "", err
 	}
 
-	others, err := s.otherPurchases(ctx, h.id, b.Unit, who)
+	others, err := s.otherPurchases(ctx, h.ID, b.Unit, who)
 	if err != nil {
 		return "", err
 	}
@@ -142,7 +142,11 @@ func (s *Service) recheckReview(ctx context.Context, h visibleContract, r contra
 
 // hasIndependentHead reports whether the buying street has a head today, and the author of an entry is not
 // one of its heads.
-func (s *Service) hasIndependentHead(ctx context.Context, b *contracts.Book, author procedure.Actor) (bool, error) {
+func (s *ContractService) hasIndependentHead(
+	ctx context.Context,
+	b *contracts.Book,
+	author procedure.Actor,
+) (bool, error) {
 	manned, err := s.Reader.Manned(ctx, procedure.Holder{Unit: b.Unit, Role: procedure.StreetHead}, s.Clock.Today())
 	if err != nil || !manned {
 		return false, err
@@ -156,10 +160,10 @@ func (s *Service) hasIndependentHead(ctx context.Context, b *contracts.Book, aut
 // reviewActor returns the actor as which the session may review an entry. A contract, supplement or
 // write-off is reviewed by the head of the street or the district's government office, and by a colleague
 // only if no head is available.
-func (s *Service) reviewActor(
-	ctx context.Context, h visibleContract, seq int,
+func (s *ContractService) reviewActor(
+	ctx context.Context, h VisibleContract, seq int,
 ) (by procedure.Actor, may bool, err error) {
-	if !h.book.NeedsHead(seq) {
+	if !h.Book.NeedsHead(seq) {
 		return h.reviewer, h.may.Review, nil
 	}
 	return s.findSuperior(ctx, h, seq)
@@ -167,32 +171,32 @@ func (s *Service) reviewActor(
 
 // findReverser returns the actor as which the session may reverse an entry of a closed small purchase: a superior
 // other than its author.
-func (s *Service) findReverser(ctx context.Context, h visibleContract, seq int) (procedure.Actor, bool, error) {
+func (s *ContractService) findReverser(ctx context.Context, h VisibleContract, seq int) (procedure.Actor, bool, error) {
 	by, may, err := s.findSuperior(ctx, h, seq)
-	return by, may && by.User != h.book.Entries[seq-1].By.User, err
+	return by, may && by.User != h.Book.Entries[seq-1].By.User, err
 }
 
 // findSuperior returns the session's actor as the head of the street or the government office or, if the entry has no
 // independent head, as a colleague.
-func (s *Service) findSuperior(
-	ctx context.Context, h visibleContract, seq int,
+func (s *ContractService) findSuperior(
+	ctx context.Context, h VisibleContract, seq int,
 ) (by procedure.Actor, may bool, err error) {
 	seats := access.From(ctx).Seats("")
-	if by, may = access.FindVoteActor(seats, []procedure.Role{procedure.StreetHead}, h.book.Unit, h.units); may {
+	if by, may = access.FindVoteActor(seats, []procedure.Role{procedure.StreetHead}, h.Book.Unit, h.Units); may {
 		return by, true, nil
 	}
 	for _, seat := range seats {
 		if seat.Post.Role == procedure.GovernmentOffice &&
-			access.DistrictOf(seat.Post.Unit, h.units) == access.DistrictOf(h.book.Unit, h.units) {
+			access.DistrictOf(seat.Post.Unit, h.Units) == access.DistrictOf(h.Book.Unit, h.Units) {
 			return seat.Actor, true, nil
 		}
 	}
-	available, err := s.hasIndependentHead(ctx, h.book, h.book.Entries[seq-1].By)
+	available, err := s.hasIndependentHead(ctx, h.Book, h.Book.Entries[seq-1].By)
 	return h.reviewer, h.may.Review && !available, err
 }
 
 // listReviewers returns the posts that are asked to review an entry.
-func (s *Service) listReviewers(ctx context.Context, b *contracts.Book, seq int) ([]procedure.Holder, error) {
+func (s *ContractService) listReviewers(ctx context.Context, b *contracts.Book, seq int) ([]procedure.Holder, error) {
 	if !b.NeedsHead(seq) {
 		return slicex.Map(budgetReviewerRoles, func(r procedure.Role) procedure.Holder {
 			return procedure.Holder{Unit: b.Unit, Role: r}
@@ -202,7 +206,7 @@ func (s *Service) listReviewers(ctx context.Context, b *contracts.Book, seq int)
 }
 
 // findReviewersOf returns the posts that review what an author enters in a book.
-func (s *Service) findReviewersOf(
+func (s *ContractService) findReviewersOf(
 	ctx context.Context, b *contracts.Book, author procedure.Actor,
 ) ([]procedure.Holder, error) {
 	if available, err := s.hasIndependentHead(ctx, b, author); err != nil || available {
@@ -248,7 +252,7 @@ func describeReviewed(b *contracts.Book, e contracts.Entry) string {
 }
 
 // contractsToReview lists the contracts with an entry that the session may review.
-func (s *Service) contractsToReview(ctx context.Context, _ *rest.None) (*rest.Reply[[]ContractRow], error) {
+func (s *ContractService) contractsToReview(ctx context.Context, _ *rest.None) (*rest.Reply[[]ContractRow], error) {
 	rows, err := s.visibleContracts(ctx, "")
 	if err != nil {
 		return nil, err

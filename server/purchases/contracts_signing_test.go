@@ -63,7 +63,7 @@ func recordIrregular(w *servertest.World, code string, correction *procedure.Com
 	}
 
 	service := servertest.FeatureOf[*purchaseapi.Service](w)
-	service.Cases.Reader, service.Reader = reader, doubtingFeatureReader{service.Reader, reader}
+	service.Cases.Reader, service.Ledger.Reader = reader, doubtingFeatureReader{service.Reader, reader}
 }
 
 func TestAnIrregularSigningIsReviewedBeforeAnyPayment(t *testing.T) {

@@ -15,7 +15,7 @@ import (
 // checkAgainstSmallPurchases compares the contract entry e with small purchases (小额采购), which may be paid without
 // a contract. It refuses a payment if such a purchase has used its accounting voucher, or has the contract as its own.
 // It also refuses a supplement that adds to the contract of a small purchase, because nobody would have approved it.
-func (s *Service) checkAgainstSmallPurchases(ctx context.Context, h visibleContract, e *contracts.Entry) error {
+func (s *ContractService) checkAgainstSmallPurchases(ctx context.Context, h VisibleContract, e *contracts.Entry) error {
 	if e.Supplement != nil && h.kase.Kind == purchases.Small {
 		return procedure.Errorf(procedure.Conflict, contracts.CodePurchase,
 			"小额采购的合同金额不得超过批准的金额。追加的部分请另行办理「小额采购」，同一品目合并计算。")
@@ -25,9 +25,9 @@ func (s *Service) checkAgainstSmallPurchases(ctx context.Context, h visibleContr
 	if caseWithVoucher == nil || e.Payment == nil {
 		return nil
 	}
-	buyer := procedure.Filer{Actor: h.payer, District: access.DistrictOf(h.payer.Unit, h.units)}
-	if h.book.Case == "" && !e.AlreadyPaid {
-		if err := s.refusePaidElsewhere(ctx, h.book, buyer); err != nil {
+	buyer := procedure.Filer{Actor: h.payer, District: access.DistrictOf(h.payer.Unit, h.Units)}
+	if h.Book.Case == "" && !e.AlreadyPaid {
+		if err := s.refusePaidElsewhere(ctx, h.Book, buyer); err != nil {
 			return err
 		}
 	}
@@ -47,7 +47,7 @@ const ownContractHint = "请在办件的「验收」中填写「书面合同编�
 
 // warnOfRepeatedPurchase adds a warning to e, the registration of a contract without a case, for each small purchase
 // of the buyer that may be the same purchase.
-func (s *Service) warnOfRepeatedPurchase(ctx context.Context, e *contracts.Entry, buyer procedure.Filer) error {
+func (s *ContractService) warnOfRepeatedPurchase(ctx context.Context, e *contracts.Entry, buyer procedure.Filer) error {
 	all, err := s.listSmallCases(ctx, buyer)
 	if err != nil {
 		return err
@@ -65,7 +65,7 @@ func (s *Service) warnOfRepeatedPurchase(ctx context.Context, e *contracts.Entry
 
 // refuseOwnContract refuses a contract without a case that has the number of a small purchase's contract. That purchase
 // is accepted and paid in its case, and would be counted twice.
-func (s *Service) refuseOwnContract(ctx context.Context, number string, buyer procedure.Filer) error {
+func (s *ContractService) refuseOwnContract(ctx context.Context, number string, buyer procedure.Filer) error {
 	c, err := s.findSmallByContract(ctx, number, buyer)
 	if c == nil {
 		return err
@@ -75,7 +75,7 @@ func (s *Service) refuseOwnContract(ctx context.Context, number string, buyer pr
 
 // refusePaidElsewhere refuses the payment of a contract that an earlier release has stored beside its small purchase.
 // Only a book that has begun to pay may go on, unless the case has paid too.
-func (s *Service) refusePaidElsewhere(ctx context.Context, book *contracts.Book, buyer procedure.Filer) error {
+func (s *ContractService) refusePaidElsewhere(ctx context.Context, book *contracts.Book, buyer procedure.Filer) error {
 	c, err := s.findSmallByContract(ctx, book.Number, buyer)
 	if c == nil || (book.Balances[contracts.Paid] > 0 && c.PaidOn.IsZero()) {
 		return err
@@ -89,7 +89,7 @@ func ownContractError(c purchases.SmallCase) error {
 }
 
 // findSmallByContract returns the buyer's small purchase whose own contract has a number, or nil.
-func (s *Service) findSmallByContract(
+func (s *ContractService) findSmallByContract(
 	ctx context.Context, number string, buyer procedure.Filer,
 ) (*purchases.SmallCase, error) {
 	all, err := s.listSmallCases(ctx, buyer)
@@ -103,7 +103,7 @@ func (s *Service) findSmallByContract(
 
 // checkOwnContract is the other direction: it blocks the form of a small purchase that names a contract with a book. It
 // takes an optimistic lock on the buyer's purchases.
-func (s *Service) checkOwnContract(
+func (s *ContractService) checkOwnContract(
 	ctx context.Context, c record.Case, form json.RawMessage,
 ) (found procedure.Findings, _ error) {
 	if err := purchases.ClaimPurchases(ctx, buyerOf(ctx, c)); err != nil {
@@ -122,7 +122,7 @@ func (s *Service) checkOwnContract(
 }
 
 // listSmallCases returns the small purchases of a buyer, and takes an optimistic lock on them.
-func (s *Service) listSmallCases(ctx context.Context, buyer procedure.Filer) (purchases.SmallCases, error) {
+func (s *ContractService) listSmallCases(ctx context.Context, buyer procedure.Filer) (purchases.SmallCases, error) {
 	if list := s.Hooks[purchases.Small].SmallCases; list != nil {
 		return list(ctx, buyer)
 	}

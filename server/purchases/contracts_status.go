@@ -5,6 +5,7 @@ import (
 	"errors"
 	"slices"
 	"strings"
+	"time"
 
 	"gongzhi/calendar"
 	"gongzhi/internal/cases/awaited"
@@ -21,7 +22,7 @@ import (
 
 // loadContractStatus returns the status of the contract of a case. It is zero if there is no case, or if its procedure
 // knows no challenges.
-func (s *Service) loadContractStatus(ctx context.Context, kase record.Case) (purchases.ContractStatus, error) {
+func (s *ContractService) loadContractStatus(ctx context.Context, kase record.Case) (purchases.ContractStatus, error) {
 	read := s.Hooks[kase.Kind].ContractStatus
 	if read == nil {
 		return purchases.ContractStatus{}, nil
@@ -30,7 +31,11 @@ func (s *Service) loadContractStatus(ctx context.Context, kase record.Case) (pur
 }
 
 // applyHolds returns a book under the holds of its case: see contracts.Book.UnderHolds.
-func (s *Service) applyHolds(ctx context.Context, b *contracts.Book, kase record.Case) (*contracts.Book, error) {
+func (s *ContractService) applyHolds(
+	ctx context.Context,
+	b *contracts.Book,
+	kase record.Case,
+) (*contracts.Book, error) {
 	status, err := s.loadContractStatus(ctx, kase)
 	if err != nil || len(status.Holds) == 0 {
 		return b, err
@@ -43,7 +48,7 @@ func (s *Service) applyHolds(ctx context.Context, b *contracts.Book, kase record
 }
 
 // applyHoldsToSummary returns a contract's summary under the holds of its case.
-func (s *Service) applyHoldsToSummary(ctx context.Context, c contracts.Summary) (contracts.Summary, error) {
+func (s *ContractService) applyHoldsToSummary(ctx context.Context, c contracts.Summary) (contracts.Summary, error) {
 	if c.Case == "" || !c.DependsOnHolds(calendar.DateOf(s.Clock.Now())) {
 		return c, nil
 	}
@@ -64,20 +69,23 @@ func (s *Service) applyHoldsToSummary(ctx context.Context, c contracts.Summary) 
 	return held, nil
 }
 
+// holdsWatched is how long after its end a case is examined. It covers a server that was off for a long holiday.
+const holdsWatched = 10 * 24 * time.Hour
+
 // ListPaymentsOnHold lists for auditors each payment that turns out to lie inside a hold which was entered after it. It
 // examines a purchase again only after a new event.
-func (s *Service) ListPaymentsOnHold(ctx context.Context) error {
+func (s *ContractService) ListPaymentsOnHold(ctx context.Context) error {
 	now := s.Clock.Now()
 	kinds := slicex.Filter(s.listBuyingKinds(), func(k procedure.Kind) bool { return s.Hooks[k].ContractStatus != nil })
-	recent, unread := s.Cases.Lists.RecentCases(ctx, kinds, nil, now.Add(-longestStop))
+	recent, unread := s.Cases.Lists.RecentCases(ctx, kinds, nil, now.Add(-holdsWatched))
 	return errors.Join(unread, each.Do(ctx, recent, awaited.NameCase, func(c record.Case) error {
 		_, err := s.examinedHolds.LoadCase(ctx, now, c, func() (bool, error) { return true, s.listPaidOnHold(ctx, c) })
 		return err
 	}))
 }
 
-func (s *Service) listPaidOnHold(ctx context.Context, kase record.Case) error {
-	id, err := s.findContractID(ctx, kase.Number)
+func (s *ContractService) listPaidOnHold(ctx context.Context, kase record.Case) error {
+	id, err := s.FindContractID(ctx, kase.Number)
 	if err != nil || id == "" {
 		return err
 	}
@@ -98,10 +106,10 @@ func (s *Service) listPaidOnHold(ctx context.Context, kase record.Case) error {
 
 // checkPaymentAgainstHolds refuses a payment whose day falls into a hold. An earlier one that is entered during a hold
 // gets a doubt, so that an untrue day does not pass unseen. So does one with the first day of an ended hold.
-func (s *Service) checkPaymentAgainstHolds(
-	ctx context.Context, contract visibleContract, request ContractEntry, entry *contracts.Entry,
+func (s *ContractService) checkPaymentAgainstHolds(
+	ctx context.Context, contract VisibleContract, request ContractEntry, entry *contracts.Entry,
 ) error {
-	if request.Payment == nil || isRepeatedEntry(contract.book, *entry) {
+	if request.Payment == nil || isRepeatedEntry(contract.Book, *entry) {
 		return nil
 	}
 	status, err := s.loadContractStatus(ctx, contract.kase)
@@ -130,7 +138,7 @@ func isRepeatedEntry(book *contracts.Book, entry contracts.Entry) bool {
 
 // applyContractStatus adds the warnings of a contract's status to the duty d for a payment or an acceptance, and lets d
 // begin when the last hold has ended. It returns false while a hold lasts, since nobody owes that work then.
-func (s *Service) applyContractStatus(
+func (s *ContractService) applyContractStatus(
 	ctx context.Context, kase record.Case, o contracts.Obligation, d *awaited.Duty,
 ) (isOwed bool, err error) {
 	if o.Kind != contracts.ToPay && o.Kind != contracts.ToAccept {
@@ -151,9 +159,9 @@ func (s *Service) applyContractStatus(
 }
 
 // listCautions returns the warnings of a contract's status, for its page.
-func (s *Service) listCautions(ctx context.Context, contract visibleContract) ([]string, error) {
-	isReplaced := contract.book.Termination() != nil && contract.book.Termination().Ground == contracts.Annulled
-	if contract.book.Void || isReplaced { // the status is that of the case's next contract
+func (s *ContractService) listCautions(ctx context.Context, contract VisibleContract) ([]string, error) {
+	isReplaced := contract.Book.Termination() != nil && contract.Book.Termination().Ground == contracts.Annulled
+	if contract.Book.Void || isReplaced { // the status is that of the case's next contract
 		return nil, nil
 	}
 	status, err := s.loadContractStatus(ctx, contract.kase)

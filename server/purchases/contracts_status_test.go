@@ -71,7 +71,7 @@ func TestAPaymentInsideAHoldThatIsEnteredLaterIsListedOnce(t *testing.T) {
 	countAfter := func(from calendar.Date) int {
 		holds = purchases.Holds{{From: from}}
 		w.Touch(number)
-		require.NoError(t, servertest.FeatureOf[*purchaseapi.Service](w).ListPaymentsOnHold(t.Context()))
+		require.NoError(t, servertest.FeatureOf[*purchaseapi.Service](w).Ledger.ListPaymentsOnHold(t.Context()))
 		return w.Number("SELECT count(*) FROM warned_payments WHERE body LIKE '%暂停支付期间%'")
 	}
 	paid := request.Payment.Day

@@ -11,7 +11,7 @@ import (
 
 // findSuperiorsToTell returns who is notified if an author's entry is listed as doubtful: the head of the subdistrict
 // office or, if the author is a head, the district government's office.
-func (s *Service) findSuperiorsToTell(
+func (s *ContractService) findSuperiorsToTell(
 	ctx context.Context, b *contracts.Book, author procedure.Actor,
 ) ([]procedure.Holder, error) {
 	reviewers, err := s.findReviewersOf(ctx, b, author)
@@ -19,12 +19,12 @@ func (s *Service) findSuperiorsToTell(
 }
 
 // doubtApproval adds a doubt to a payment that goes beyond the approved terms, or that only its payer has approved.
-func (s *Service) doubtApproval(ctx context.Context, h visibleContract, e *contracts.Entry) error {
-	approved, err := s.loadApprovedTerms(ctx, h.kase, h.book.Entries[0])
+func (s *ContractService) doubtApproval(ctx context.Context, h VisibleContract, e *contracts.Entry) error {
+	approved, err := s.loadApprovedTerms(ctx, h.kase, h.Book.Entries[0])
 	if err != nil {
 		return err
 	}
-	e.Warnings = append(e.Warnings, h.book.DepartureDoubts(*e.Payment, approved)...)
+	e.Warnings = append(e.Warnings, h.Book.DepartureDoubts(*e.Payment, approved)...)
 
 	var approvers []procedure.Actor
 	if h.kase.Number != "" {
@@ -32,7 +32,7 @@ func (s *Service) doubtApproval(ctx context.Context, h visibleContract, e *contr
 			return err
 		}
 	}
-	approvers = append(approvers, h.book.ListReviewers(e.Payment.Milestone)...)
+	approvers = append(approvers, h.Book.ListReviewers(e.Payment.Milestone)...)
 	if len(approvers) > 0 && !money.HasOtherThan(approvers, h.payer) {
 		e.Warnings.Doubt(money.CodeOwnApproval, "", "批准人与付款人为同一人")
 	}

@@ -78,7 +78,12 @@ var errNotBuying = procedure.Errorf(procedure.Forbidden, "contract.forbidden",
 	"仅购买服务的街道可登记合同、验收和支付；出纳可登记支付，社区可填写服务记录。请切换到相应的岗位。")
 
 // periodEnd returns the last day of a period of n units that is counted from day.
-func (s *Service) periodEnd(ctx context.Context, day calendar.Date, n int, unit calendar.Unit) (calendar.Date, error) {
+func (s *ContractService) periodEnd(
+	ctx context.Context,
+	day calendar.Date,
+	n int,
+	unit calendar.Unit,
+) (calendar.Date, error) {
 	if !day.Valid() {
 		return calendar.Date{}, procedure.Invalidf(contracts.CodeDay, "请填写日期。")
 	}
@@ -92,7 +97,7 @@ func (s *Service) periodEnd(ctx context.Context, day calendar.Date, n int, unit 
 
 // loadLimits returns the limits on a unit's contract: those that its case was filed with, or without a case those in
 // force in the district.
-func (s *Service) loadLimits(ctx context.Context, unit, number string) (contracts.Limits, error) {
+func (s *ContractService) loadLimits(ctx context.Context, unit, number string) (contracts.Limits, error) {
 	units, err := s.Access.Units(ctx)
 	if err != nil {
 		return contracts.Limits{}, err
@@ -122,7 +127,7 @@ func requestKey(ctx context.Context) string {
 
 // appendEntry stamps e with actor and time and, unless it has one, the request's key. It appends it to book id, and
 // returns the book. of.Unit and of.Case pick the limits.
-func (s *Service) appendEntry(
+func (s *ContractService) appendEntry(
 	ctx context.Context, id string, by procedure.Actor, of contracts.Terms, e contracts.Entry,
 ) (*contracts.Book, error) {
 	limits, err := s.loadLimits(ctx, of.Unit, of.Case)
@@ -149,7 +154,11 @@ func newContractID(by, key any) string {
 
 // streetOfTerms returns the street that a new contract belongs to: that of its purchase, or else of
 // its first community.
-func (s *Service) streetOfTerms(ctx context.Context, terms contracts.Terms, units map[string]record.Unit) string {
+func (s *ContractService) streetOfTerms(
+	ctx context.Context,
+	terms contracts.Terms,
+	units map[string]record.Unit,
+) string {
 	if kase, err := s.Access.VisibleCase(ctx, terms.Case); err == nil {
 		return buyerOf(ctx, kase)
 	}
@@ -161,7 +170,7 @@ func (s *Service) streetOfTerms(ctx context.Context, terms contracts.Terms, unit
 
 // registerContract checks a new contract's terms, creates its book, notifies any reviewers, and returns
 // the contract's page.
-func (s *Service) registerContract(
+func (s *ContractService) registerContract(
 	ctx context.Context, in *rest.Body[contracts.Terms],
 ) (*rest.Reply[ContractView], error) {
 	return procedure.WithClaims(ctx, s.Cases.Reader, func(ctx context.Context) (*rest.Reply[ContractView], error) {
@@ -172,7 +181,7 @@ func (s *Service) registerContract(
 // attemptRegistration is one attempt of registerContract: it checks the user's right and the terms, creates the book
 // and notifies any reviewers. It calls purchases.ClaimPurchases, so that concurrent purchases of the buyer are checked
 // one after another.
-func (s *Service) attemptRegistration(
+func (s *ContractService) attemptRegistration(
 	ctx context.Context, in *rest.Body[contracts.Terms],
 ) (*rest.Reply[ContractView], error) {
 	units, err := s.Access.Units(ctx)
@@ -223,7 +232,7 @@ func (s *Service) attemptRegistration(
 
 // openBook checks the terms in entry against their case or the purchase limits, creates the book id, and notifies any
 // reviewers. Call it within procedure.WithClaims.
-func (s *Service) openBook(ctx context.Context, id string, by procedure.Actor, entry contracts.Entry) error {
+func (s *ContractService) openBook(ctx context.Context, id string, by procedure.Actor, entry contracts.Entry) error {
 	terms := entry.Agreed
 	limits, err := s.loadLimits(ctx, terms.Unit, terms.Case)
 	if err != nil {
@@ -295,7 +304,7 @@ func (s *Service) openBook(ctx context.Context, id string, by procedure.Actor, e
 	return err
 }
 
-func (s *Service) writeContract(
+func (s *ContractService) writeContract(
 	ctx context.Context, in *rest.IDBody[ContractEntry],
 ) (*rest.Reply[ContractView], error) {
 	return s.writeEntry(ctx, in.ID, in.Body)
@@ -303,13 +312,17 @@ func (s *Service) writeContract(
 
 // writeEntry adds an entry to a contract's book (see attemptEntry), serialised with other writes to the
 // buyer's purchases.
-func (s *Service) writeEntry(ctx context.Context, id string, request ContractEntry) (*rest.Reply[ContractView], error) {
-	h, err := s.loadContract(ctx, id)
+func (s *ContractService) writeEntry(
+	ctx context.Context,
+	id string,
+	request ContractEntry,
+) (*rest.Reply[ContractView], error) {
+	h, err := s.LoadContract(ctx, id)
 	if err != nil {
 		return nil, err
 	}
 	return procedure.WithClaims(ctx, s.Cases.Reader, func(ctx context.Context) (*rest.Reply[ContractView], error) {
-		if err := purchases.ClaimPurchases(ctx, h.book.Unit); err != nil {
+		if err := purchases.ClaimPurchases(ctx, h.Book.Unit); err != nil {
 			return nil, err
 		}
 		return s.attemptEntry(ctx, id, request)
@@ -318,10 +331,10 @@ func (s *Service) writeEntry(ctx context.Context, id string, request ContractEnt
 
 // attemptEntry checks the user's right and the entry, computes its payment deadline, appends it, requests any review or
 // amendment that it needs, and closes the task that has waited for it. It is one attempt of writeEntry.
-func (s *Service) attemptEntry(
+func (s *ContractService) attemptEntry(
 	ctx context.Context, id string, request ContractEntry,
 ) (*rest.Reply[ContractView], error) {
-	contract, err := s.loadContract(ctx, id)
+	contract, err := s.LoadContract(ctx, id)
 	if err != nil {
 		return nil, err
 	}
@@ -334,7 +347,7 @@ func (s *Service) attemptEntry(
 	if request.countSetFields() != 1 {
 		return nil, procedure.Invalidf(contracts.CodeEntry, "每次仅可登记一项内容。")
 	}
-	work := contract.book.Subject(entry).Work
+	work := contract.Book.Subject(entry).Work
 	if work != nil && by == contract.serviceRecorder && !contract.canRecordService(work.Community) {
 		return nil, procedure.Invalidf(contracts.CodeEntry, "仅可填写、冲销本社区的服务记录。")
 	}
@@ -345,11 +358,11 @@ func (s *Service) attemptEntry(
 	if err := s.reverseReplaced(ctx, contract, entry); err != nil {
 		return nil, err
 	}
-	if entry.Told, err = s.findSuperiorsToTell(ctx, contract.book, by); err != nil {
+	if entry.Told, err = s.findSuperiorsToTell(ctx, contract.Book, by); err != nil {
 		return nil, err
 	}
-	entry.Holds = contract.book.Holds()
-	book, err := s.appendEntry(ctx, id, by, contract.book.Terms, entry)
+	entry.Holds = contract.Book.Holds()
+	book, err := s.appendEntry(ctx, id, by, contract.Book.Terms, entry)
 	if err != nil {
 		return nil, err
 	}
@@ -390,13 +403,13 @@ func (e ContractEntry) toEntry(key string) contracts.Entry {
 }
 
 // findEntryActor returns the actor as whom the session makes an entry, or an error if it has no right to make it.
-func (s *Service) findEntryActor(
-	ctx context.Context, contract visibleContract, entry contracts.Entry,
+func (s *ContractService) findEntryActor(
+	ctx context.Context, contract VisibleContract, entry contracts.Entry,
 ) (by procedure.Actor, err error) {
 	var may bool
-	switch subject := contract.book.Subject(entry); {
+	switch subject := contract.Book.Subject(entry); {
 	case entry.Undo != nil && isClosedSmall(contract.kase, contract.closesTasks) &&
-		contract.book.HasEntry(entry.Undo.Seq):
+		contract.Book.HasEntry(entry.Undo.Seq):
 		if by, may, err = s.findReverser(ctx, contract, entry.Undo.Seq); err != nil {
 			return by, err
 		}
@@ -412,11 +425,11 @@ func (s *Service) findEntryActor(
 		if by, may, err = s.reviewActor(ctx, contract, entry.Review.Seq); err != nil {
 			return by, err
 		}
-		if !may && contract.book.IsAgreement(entry.Review.Seq) {
+		if !may && contract.Book.IsAgreement(entry.Review.Seq) {
 			return by, procedure.Errorf(procedure.Forbidden, errNotBuying.Code, "您无权复核本合同：%s。",
 				contracts.Confirmers)
 		}
-		if !may && contract.book.NeedsHead(entry.Review.Seq) {
+		if !may && contract.Book.NeedsHead(entry.Review.Seq) {
 			return by, procedure.Errorf(procedure.Forbidden, errNotBuying.Code,
 				"退票、核销、转追偿和延后付款期限，由街道负责人或区政府办复核。")
 		}
@@ -432,14 +445,14 @@ func (s *Service) findEntryActor(
 
 // checkAndCompleteEntry checks an entry against the contract, its case and the rules, and fills in what the server
 // derives.
-func (s *Service) checkAndCompleteEntry(
-	ctx context.Context, contract visibleContract, request ContractEntry, entry *contracts.Entry,
+func (s *ContractService) checkAndCompleteEntry(
+	ctx context.Context, contract VisibleContract, request ContractEntry, entry *contracts.Entry,
 ) error {
 	if request.Renumbering != nil {
 		return s.checkRenumbering(ctx, contract, entry)
 	}
 	if request.Void == nil {
-		if err := s.requireCurrentTerms(ctx, contract.book, contract.kase); err != nil {
+		if err := s.requireCurrentTerms(ctx, contract.Book, contract.kase); err != nil {
 			return err
 		}
 	}
@@ -452,7 +465,7 @@ func (s *Service) checkAndCompleteEntry(
 			return err
 		}
 	}
-	if entry.BankReturn != nil && !isRepeatedEntry(contract.book, *entry) {
+	if entry.BankReturn != nil && !isRepeatedEntry(contract.Book, *entry) {
 		if _, err := s.Cases.UsableFiles(ctx, []string{entry.BankReturn.Slip}); err != nil {
 			return err
 		}
@@ -466,7 +479,7 @@ func (s *Service) checkAndCompleteEntry(
 	if err := s.checkSettlement(ctx, contract, entry); err != nil {
 		return err
 	}
-	if err := s.setPayDay(ctx, contract.book, contract.kase.Kind, *entry); err != nil {
+	if err := s.setPayDay(ctx, contract.Book, contract.kase.Kind, *entry); err != nil {
 		return err
 	}
 	if err := s.checkAgainstSmallPurchases(ctx, contract, entry); err != nil {
@@ -481,23 +494,23 @@ func (s *Service) checkAndCompleteEntry(
 	if err := s.checkPaymentAgainstHolds(ctx, contract, request, entry); err != nil {
 		return err
 	}
-	if err := s.requestReviewOfDepartures(ctx, contract.kase, contract.book, entry); err != nil {
+	if err := s.requestReviewOfDepartures(ctx, contract.kase, contract.Book, entry); err != nil {
 		return err
 	}
 	if entry.Payment == nil {
 		return nil
 	}
-	if err := s.doubtInvoice(ctx, contract.book, entry); err != nil {
+	if err := s.doubtInvoice(ctx, contract.Book, entry); err != nil {
 		return err
 	}
 	return s.doubtApproval(ctx, contract, entry)
 }
 
 // checkReviewEntry requires a second person for a review, checks the reviewed entry again, and sets entry.Demands.
-func (s *Service) checkReviewEntry(
-	ctx context.Context, contract visibleContract, review contracts.Review, entry *contracts.Entry,
+func (s *ContractService) checkReviewEntry(
+	ctx context.Context, contract VisibleContract, review contracts.Review, entry *contracts.Entry,
 ) (err error) {
-	if err := s.requireSecondPerson(ctx, contract.book, review); err != nil {
+	if err := s.requireSecondPerson(ctx, contract.Book, review); err != nil {
 		return err
 	}
 	entry.Demands, err = s.recheckReview(ctx, contract, review)
@@ -506,7 +519,12 @@ func (s *Service) checkReviewEntry(
 
 // requestFollowUp opens the amendment task that the entry with the request key needs in the contract's case, if any.
 // A supplement is published although it awaits its review, because it has been signed. b must contain that entry.
-func (s *Service) requestFollowUp(ctx context.Context, kind procedure.Kind, b *contracts.Book, key string) error {
+func (s *ContractService) requestFollowUp(
+	ctx context.Context,
+	kind procedure.Kind,
+	b *contracts.Book,
+	key string,
+) error {
 	e := b.Entries[slices.IndexFunc(b.Entries, func(e contracts.Entry) bool { return e.Key == key })]
 	switch {
 	case e.WriteOff != nil: // it counts only after its review
@@ -531,7 +549,7 @@ type scheduleInput struct {
 }
 
 // scheduleTemplate returns an empty workbook for the milestones of a contract.
-func (s *Service) scheduleTemplate(context.Context, *rest.None) (*rest.Stream, error) {
+func (s *ContractService) scheduleTemplate(context.Context, *rest.None) (*rest.Stream, error) {
 	content, err := contracts.Template()
 	if err != nil {
 		return nil, err
@@ -542,7 +560,10 @@ func (s *Service) scheduleTemplate(context.Context, *rest.None) (*rest.Stream, e
 // readSchedule parses an uploaded table of milestones, and returns them with suggested corrections. It does not store
 // the milestones. If the table has no errors or open questions, it saves the meanings of the columns at once, because
 // the page copies the milestones into its form without a further request.
-func (s *Service) readSchedule(ctx context.Context, in *scheduleInput) (*rest.Reply[contracts.Schedule], error) {
+func (s *ContractService) readSchedule(
+	ctx context.Context,
+	in *scheduleInput,
+) (*rest.Reply[contracts.Schedule], error) {
 	form := in.RawBody.Data()
 	upload, err := rest.TableUpload(form.File, form.Answers, contracts.MaxBytes)
 	if err != nil {

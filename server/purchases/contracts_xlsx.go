@@ -20,7 +20,7 @@ type contractsExportInput struct {
 
 // exportContracts returns a workbook with a row for each contract that the session sees, and with their payments by
 // year.
-func (s *Service) exportContracts(ctx context.Context, in *contractsExportInput) (*rest.Stream, error) {
+func (s *ContractService) exportContracts(ctx context.Context, in *contractsExportInput) (*rest.Stream, error) {
 	rows, err := s.visibleContracts(ctx, in.Unit)
 	if err != nil {
 		return nil, err
@@ -85,7 +85,7 @@ func (s *Service) exportContracts(ctx context.Context, in *contractsExportInput)
 
 // loadBookForExport returns a contract's book. It is empty if even its terms were altered in the database, so that only
 // the contract's summary can be exported.
-func (s *Service) loadBookForExport(ctx context.Context, id string) (*contracts.Book, error) {
+func (s *ContractService) loadBookForExport(ctx context.Context, id string) (*contracts.Book, error) {
 	book, err := s.Contracts.Contract(ctx, id)
 	if procedure.AsError(err) != nil {
 		return &contracts.Book{}, nil
@@ -139,8 +139,8 @@ type contractExportInput struct {
 
 // exportContract returns a workbook of one contract: its milestones item by item, its entries, its postings and its
 // payments by year.
-func (s *Service) exportContract(ctx context.Context, in *contractExportInput) (*rest.Stream, error) {
-	h, err := s.loadContract(ctx, in.ID)
+func (s *ContractService) exportContract(ctx context.Context, in *contractExportInput) (*rest.Stream, error) {
+	h, err := s.LoadContract(ctx, in.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -234,7 +234,7 @@ func (s *Service) exportContract(ctx context.Context, in *contractExportInput) (
 	}
 
 	years := newYearsSheet()
-	years.Rows = listYearRows(h.book, view.Buyer)
+	years.Rows = listYearRows(h.Book, view.Buyer)
 	sheets = append(sheets, years)
 
 	file, err := rest.Workbook(ctx, view.Terms.Number+" "+view.Terms.Title, sheets, "完成日期", "登记时间")
@@ -243,6 +243,6 @@ func (s *Service) exportContract(ctx context.Context, in *contractExportInput) (
 	}
 
 	entry := record.AuditEntry{What: "导出合同明细", Thing: view.Terms.Number, Name: view.Terms.Title}
-	record.NoteExport(ctx, entry, []string{h.book.Case})
+	record.NoteExport(ctx, entry, []string{h.Book.Case})
 	return file, nil
 }

@@ -2,13 +2,11 @@ package purchases
 
 import (
 	"context"
-	"encoding/json"
 	"log/slog"
 	"reflect"
 	"slices"
 	"sync/atomic"
 
-	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/cases/casecache"
@@ -54,41 +52,83 @@ type Deps struct {
 	Logger   *slog.Logger
 }
 
-// Service holds the handlers.
+// Service joins the services of tenders, suppliers and contracts, and serves what needs several of them.
 type Service struct {
 	Deps
-	listings        casecache.Cache[[]listedNotice]            // keyed by case number, until the case's next event
-	tenders         casecache.Cache[purchases.Tender]          // keyed by case number, until the case's next event
-	requiredNotices casecache.Cache[[]record.Notice]           // likewise
-	signedContracts casecache.Cache[*purchases.SignedContract] // likewise
-	examinedHolds   casecache.Cache[bool]                      // likewise
-	books           casecache.Cache[*contracts.Book]           // keyed by contract; a book has its own version in Head
-	notified        atomic.Pointer[notifyProgress]             // the progress after the last run of NotifySuppliers
-	uploads         uploads
-	examined        casecache.Cache[committee.File] // by blob key, since a report is checked whenever typing pauses
-	runInBackground func(func())                    // runs a function without delaying the response
+	Tenders   *TenderService
+	Suppliers *SupplierService
+	Ledger    *ContractService
+
+	requiredNotices casecache.Cache[[]record.Notice] // keyed by case number, until the case's next event
 }
 
 // New returns the service.
 func New(d Deps) *Service {
-	return &Service{Deps: d, runInBackground: func(f func()) { go f() }}
-}
+	s := &Service{Deps: d}
+	s.Tenders = &TenderService{
+		Access:     d.Access,
+		Cases:      d.Cases,
+		Hooks:      d.Hooks,
+		Reader:     d.Reader,
+		Bidding:    d.Bidding,
+		Contracts:  d.Contracts,
+		Placements: d.Placements,
+		Committees: d.Committees,
+		PublicURL:  d.PublicURL,
+		Proxies:    d.Proxies,
+		Clock:      d.Clock,
+		Logger:     d.Logger,
+	}
 
-const moduleName = "purchases"
+	s.Suppliers = &SupplierService{
+		Access:          d.Access,
+		Cases:           d.Cases,
+		Hooks:           d.Hooks,
+		Auth:            d.Auth,
+		Reader:          d.Reader,
+		Bidding:         d.Bidding,
+		Outbox:          d.Outbox,
+		PublicURL:       d.PublicURL,
+		Channels:        d.Channels,
+		Post:            d.Post,
+		Proxies:         d.Proxies,
+		Clock:           d.Clock,
+		Logger:          d.Logger,
+		Tenders:         s.Tenders,
+		RunInBackground: func(f func()) { go f() },
+	}
+
+	s.Ledger = &ContractService{
+		Access:       d.Access,
+		Cases:        d.Cases,
+		Hooks:        d.Hooks,
+		Reader:       d.Reader,
+		Bidding:      d.Bidding,
+		Contracts:    d.Contracts,
+		TableAnswers: d.TableAnswers,
+		PublicURL:    d.PublicURL,
+		Proxies:      d.Proxies,
+		Clock:        d.Clock,
+		Logger:       d.Logger,
+		Suppliers:    s.Suppliers,
+	}
+
+	return s
+}
 
 // Module returns the purchases module: its routes, the pages for suppliers and experts, its documents and its
 // hooks into cases.
 func (s *Service) Module() module.Module {
 	return module.Module{
-		Name:         moduleName,
+		Name:         ModuleName,
 		Duties:       s.dutySources(),
-		Payments:     []payments.Source{bookPayments{s}},
+		Payments:     []payments.Source{s.Ledger.Payments()},
 		Routes:       s.routes(),
-		SendExternal: s.sendMessage,
-		Documents:    s.documentSource().Kinds(),
+		SendExternal: s.Suppliers.SendMessage,
+		Documents:    s.Tenders.DocumentSource().Kinds(),
 		Pages: []rest.Page{
-			{Name: "supplier", Prefix: suppliersPath, Handler: s.supplierPages()},
-			{Name: "expert", Prefix: expertsPath, Handler: s.expertPages()},
+			{Name: "supplier", Prefix: SuppliersPath, Handler: s.Suppliers.Pages()},
+			{Name: "expert", Prefix: ExpertsPath, Handler: s.Tenders.ExpertPages()},
 		},
 		Schemas: rest.Schemas{
 			Prefixes: map[string]string{
@@ -101,53 +141,32 @@ func (s *Service) Module() module.Module {
 			Aliases: []rest.Alias{rest.EnumOf[bidding.Trust](), rest.EnumOf[contracts.BondKind]()},
 		},
 		Cases: &cases.Extension{
-			Serves:       s.servesPurchase,
+			Serves:       s.Tenders.ServesPurchase,
 			Blockers:     s.listBlockers,
 			Complete:     s.completeForm,
 			Detail:       s.addCaseDetail,
-			Brief:        s.completeBrief,
+			Brief:        s.Tenders.CompleteBrief,
 			Archive:      s.addArchiveFiles,
-			Publications: s.listPublications,
-			NoticeText:   s.printedText,
-			Follow:       s.followCase,
-			PaidInvoices: s.listPaidInvoices,
-			FollowClosed: s.followNumber,
+			Publications: s.Tenders.ListPublications,
+			NoticeText:   s.Tenders.PrintedText,
+			Follow:       s.Ledger.FollowCase,
+			PaidInvoices: s.Ledger.ListPaidInvoices,
+			FollowClosed: s.Ledger.FollowNumber,
 			IsResent:     s.isResent,
-			Payment:      s.findTaskPayment,
+			Payment:      s.Ledger.FindTaskPayment,
 		},
 		Topic: record.Topic{Title: "购买服务"},
 		Menu: func(role procedure.Role) []string {
-			readers := slices.Concat(serviceRecordRoles, procedure.FinanceRoles(), access.DistrictRoles,
+			readers := slices.Concat(ServiceRecordRoles, procedure.FinanceRoles(), access.DistrictRoles,
 				[]procedure.Role{procedure.StreetHead, procedure.UnitReader, procedure.PurchaseOffice})
 			return module.MenuEntry("contracts", slices.Contains(readers, role))
 		},
 	}
 }
 
-// Reader is the part of the store that this package reads.
+// Reader is the part of the store that the module reads.
 type Reader interface {
-	Manned(ctx context.Context, h procedure.Holder, day string) (bool, error)
-	Holders(ctx context.Context, q record.HolderQuery) ([]procedure.Holder, error)
-	PostsOf(ctx context.Context, user, day string) ([]record.Post, error)
-	Attachment(ctx context.Context, id string) (record.Attachment, error)
-	Attachments(ctx context.Context, ids []string) ([]record.Attachment, error)
-	// Calendar returns a version of the calendar. The empty version means the current one.
-	Calendar(ctx context.Context, version string) (*calendar.Calendar, error)
-	Case(ctx context.Context, scope record.Scope, number string) (record.Case, error)
-	// CaseDesk returns a consistent snapshot of a case with its tasks and stages.
-	CaseDesk(ctx context.Context, scope record.Scope, number string) (record.Desk, error)
-	CaseFiling(ctx context.Context, number string) (record.Filing, error)
-	CaseForm(ctx context.Context, number string) (json.RawMessage, error)
-	// CaseSettlement returns the settlement of what a case owed at its end, or nil.
-	CaseSettlement(ctx context.Context, number string) (*record.Settlement, error)
-	Cases(ctx context.Context, scope record.Scope, filter record.CaseFilter) (record.Page[record.Case], error)
-	CasesByNumber(ctx context.Context, numbers []string) (map[string]record.Case, error)
-	Command(ctx context.Context, id string) (record.Command, error)
-	DoubtedAnswers(ctx context.Context, number string) ([]record.DoubtedAnswer, error)
-	Events(ctx context.Context, number string, afterSeq int64, limit int) ([]procedure.Event, error)
-}
-
-// Outbox queues messages to officials and suppliers. QueueMessages is idempotent by source and holder.
-type Outbox interface {
-	QueueMessages(ctx context.Context, list []notify.Message) error
+	TenderReader
+	SupplierReader
+	ContractReader
 }

@@ -13,8 +13,6 @@ import (
 	"gongzhi/internal/cases/awaited"
 	"gongzhi/internal/platform/each"
 	"gongzhi/internal/procedure"
-	"gongzhi/internal/purchases"
-	"gongzhi/internal/purchases/bidding"
 	"gongzhi/internal/purchases/placement"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
@@ -32,19 +30,22 @@ func (s *Service) dutySources() []awaited.DutySource {
 			procedure.StreetOffice, procedure.StreetCashier, procedure.StreetHead, procedure.GovernmentOffice,
 		},
 		List: func(ctx context.Context, f awaited.DutyFilter) ([]awaited.Duty, error) {
-			return s.listContractDuties(ctx, "", f)
+			return s.Ledger.ListDuties(ctx, "", f)
 		},
 		OfCase: func(ctx context.Context, kase record.Case) ([]awaited.Duty, error) {
 			if s.Hooks[kase.Kind].SignedContract == nil {
 				return nil, nil
 			}
-			return s.listContractDuties(ctx, kase.Number, awaited.DutyFilter{})
+			return s.Ledger.ListDuties(ctx, kase.Number, awaited.DutyFilter{})
 		},
 	}
 	return []awaited.DutySource{
 		underContracts,
 		{Roles: access.Buyers, List: s.listRegistrationDuties},
-		{Roles: append([]procedure.Role{procedure.StreetHead}, access.Confirmers...), List: s.listResetDuties},
+		{
+			Roles: append([]procedure.Role{procedure.StreetHead}, access.Confirmers...),
+			List:  s.Suppliers.ListResetDuties,
+		},
 	}
 }
 
@@ -58,7 +59,7 @@ func (s *Service) listRegistrationDuties(ctx context.Context, f awaited.DutyFilt
 	}
 
 	unfinished, err := s.Contracts.UnfinishedContracts(ctx, "")
-	if err := each.IgnoreBadItems(err); err != nil { // listContractDuties reports them
+	if err := each.IgnoreBadItems(err); err != nil { // ListDuties reports them
 		return nil, err
 	}
 	hasBook := map[string]bool{}
@@ -135,12 +136,12 @@ func (s *Service) loadRequiredNotices(ctx context.Context, c record.Case) ([]rec
 	if s.Hooks[c.Kind].NoticeDuties == nil {
 		return nil, nil
 	}
-	all, err := s.loadNotices(ctx, c)
+	all, err := s.Tenders.LoadNotices(ctx, c)
 	if err != nil {
 		return nil, err
 	}
-	required := slicex.FilterMap(all.notices, func(n record.Notice) (record.Notice, bool) {
-		return record.Notice{ID: n.ID, From: n.From}, all.duties[n.ID].Required && !n.State.IsOver()
+	required := slicex.FilterMap(all.Notices, func(n record.Notice) (record.Notice, bool) {
+		return record.Notice{ID: n.ID, From: n.From}, all.Duties[n.ID].Required && !n.State.IsOver()
 	})
 	return required, nil
 }
@@ -180,20 +181,13 @@ func (s *Service) listLetterDuties(
 	return duties, nil
 }
 
-// loadSignedContract returns the contract that a case has signed, or nil.
-func (s *Service) loadSignedContract(ctx context.Context, c record.Case) (*purchases.SignedContract, error) {
-	return s.signedContracts.LoadCase(ctx, s.Clock.Now(), c, func() (*purchases.SignedContract, error) {
-		return s.Hooks[c.Kind].SignedContract(ctx, c.Number)
-	})
-}
-
 // listUnregisteredContract returns the duty to register the contract that an open case has signed, if it has no book.
 func (s *Service) listUnregisteredContract(ctx context.Context, c record.Case, hasBook bool) ([]awaited.Duty, error) {
 	if hasBook || !c.State.Open() || s.Hooks[c.Kind].SignedContract == nil {
 		return nil, nil
 	}
 
-	signed, err := s.loadSignedContract(ctx, c)
+	signed, err := s.Ledger.LoadSignedContract(ctx, c)
 	if err != nil || signed == nil {
 		return nil, err
 	}
@@ -210,7 +204,7 @@ func (s *Service) listUnregisteredContract(ctx context.Context, c record.Case, h
 	if slices.ContainsFunc(desk.Tasks, func(t record.Task) bool { return t.Unfinished() && !t.Optional }) {
 		return nil, nil
 	}
-	if id, err := s.findContractID(ctx, c.Number); err != nil || id != "" {
+	if id, err := s.Ledger.FindContractID(ctx, c.Number); err != nil || id != "" {
 		return nil, err
 	}
 
@@ -218,53 +212,4 @@ func (s *Service) listUnregisteredContract(ctx context.Context, c record.Case, h
 	d.Page = "/contracts/new?case=" + url.QueryEscape(c.Number)
 	d.Since = signed.Signed.Start()
 	return []awaited.Duty{d}, err
-}
-
-// listResetDuties returns a duty for each request to reset a supplier's password. It is expected on the day of the
-// request, which soon expires.
-func (s *Service) listResetDuties(ctx context.Context, f awaited.DutyFilter) ([]awaited.Duty, error) {
-	all, err := s.Bidding.Store.RecoveriesSince(ctx, s.Clock.Now().Add(-givenCodeLifetime))
-	if err != nil {
-		return nil, err
-	}
-
-	units, err := s.Access.Units(ctx)
-	if err != nil {
-		return nil, err
-	}
-
-	name := func(r bidding.Recovery) string { return "重设供应商密码的申请 " + r.ID }
-	return each.Collect(ctx, all, name, func(r bidding.Recovery) ([]awaited.Duty, error) {
-		if r.By.User == "" || r.State(s.Clock.Engine()) != bidding.Requested || !f.Includes(r.By.Unit) {
-			return nil, nil
-		}
-
-		_, known, err := s.resetSubject(ctx, r)
-		if err != nil {
-			return nil, err
-		}
-		district := access.DistrictOf(r.By.Unit, units)
-		deciders, err := s.resetDeciders(ctx, r.By, district, known)
-		if err != nil {
-			return nil, err
-		}
-
-		if len(deciders) == 0 {
-			deciders = []procedure.Holder{{Unit: district, Role: procedure.Operator}}
-		}
-
-		return []awaited.Duty{{
-			Key:       "reset/" + r.ID,
-			Title:     "复核",
-			Matter:    "重设供应商的密码",
-			Note:      r.By.Name + "申请",
-			Page:      "/suppliers",
-			Holders:   deciders,
-			Except:    []string{r.By.User},
-			Since:     r.At,
-			Day:       calendar.DateOf(r.At),
-			Pressing:  true,
-			Announced: true,
-		}}, nil
-	})
 }

@@ -53,7 +53,7 @@ func TestDutiesReadABookAgainOnlyAfterAnEntry(t *testing.T) {
 	w, id := purchasestest.Registered(t)
 	service := servertest.FeatureOf[*purchases.Service](w)
 	books := &countedBooks{Store: service.Contracts}
-	service.Contracts = books
+	service.Contracts, service.Ledger.Contracts = books, books
 	for range 2 {
 		require.Len(t, listDutiesUnder(w, id), 1)
 	}
@@ -75,6 +75,7 @@ func TestAnUnreadableContractIsNamedAndHidesNoOther(t *testing.T) {
 	w, id := purchasestest.Registered(t)
 	service := servertest.FeatureOf[*purchases.Service](w)
 	service.Contracts = withAlteredContract{service.Contracts}
+	service.Ledger.Contracts = service.Contracts
 
 	duties, err := w.App.Cases.Duties().All(t.Context())
 

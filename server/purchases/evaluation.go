@@ -59,12 +59,12 @@ var errNoEvaluation = procedure.Conflictf("evaluation.none", "本办件不涉及
 
 // loadCurrentEvaluation returns the evaluation of a case's last round of offers, or errNoEvaluation if
 // there can be none.
-func (s *Service) loadCurrentEvaluation(ctx context.Context, c record.Case) (meeting, error) {
+func (s *TenderService) loadCurrentEvaluation(ctx context.Context, c record.Case) (meeting, error) {
 	hooks := s.Hooks[c.Kind]
 	if hooks.Standings == nil {
 		return meeting{}, errNoEvaluation
 	}
-	t, invites, err := s.loadTender(ctx, c)
+	t, invites, err := s.LoadTender(ctx, c)
 	if err == nil && !invites {
 		err = errNoEvaluation
 	}
@@ -85,7 +85,7 @@ type completedReport struct {
 }
 
 // buildCompletedReport adds the members' stored marks and the signs of collusion to the form of an evaluation report.
-func (s *Service) buildCompletedReport(
+func (s *TenderService) buildCompletedReport(
 	ctx context.Context, m meeting, form json.RawMessage,
 ) (c completedReport, err error) {
 	standings, err := m.hooks.Standings(ctx, m.Case, form, s.Clock.Now())
@@ -116,10 +116,10 @@ func listLabels(standings purchases.Standings) []string {
 	return slicex.Map(standings.Bidders, func(b purchases.Standing) string { return b.Label })
 }
 
-// completeReport adds the stored marks and the signs of collusion to the form of the evaluation stage. Other
+// CompleteReport adds the stored marks and the signs of collusion to the form of the evaluation stage. Other
 // forms stay unchanged. So does an earlier report that a correction checks again: the stored marks are those of
 // the latest sitting.
-func (s *Service) completeReport(
+func (s *TenderService) CompleteReport(
 	ctx context.Context, c record.Case, t record.Task, form json.RawMessage,
 ) (json.RawMessage, []procedure.Finding, error) {
 	if s.Hooks[c.Kind].EvaluationStage != t.Stage {
@@ -140,7 +140,7 @@ func (s *Service) completeReport(
 
 // loadTypedReport returns a visible case's current evaluation, and form as a draft for its task. It refuses unless the
 // user holds the task.
-func (s *Service) loadTypedReport(
+func (s *TenderService) loadTypedReport(
 	ctx context.Context, number string, form json.RawMessage,
 ) (meeting, cases.TypedForm, error) {
 	c, err := s.Access.VisibleCase(ctx, number)
@@ -158,7 +158,7 @@ func (s *Service) loadTypedReport(
 // completeDraft adds the stored marks and the signs of collusion to an unsent evaluation report, so that documents can
 // be drafted from it. It returns form unchanged if stage is not the evaluation, if the user does not hold its task, or
 // if the form is refused.
-func (s *Service) completeDraft(
+func (s *TenderService) completeDraft(
 	ctx context.Context, number, stage string, form json.RawMessage,
 ) (json.RawMessage, error) {
 	m, typed, err := s.loadTypedReport(ctx, number, form)
@@ -178,7 +178,7 @@ type TypedEvaluation struct {
 }
 
 // computeEvaluation returns the scores and ranks for a report that is being typed. It stores nothing.
-func (s *Service) computeEvaluation(
+func (s *TenderService) computeEvaluation(
 	ctx context.Context, in *rest.CaseBody[TypedEvaluation],
 ) (*rest.Reply[Evaluation], error) {
 	m, typed, err := s.loadTypedReport(ctx, in.Number, in.Body.Form)
@@ -194,9 +194,9 @@ func (s *Service) computeEvaluation(
 	return s.evaluationView(ctx, m, done, typed.Task.Round)
 }
 
-// getCaseEvaluation returns the submitted evaluation of a case. It is empty before the report is sent, and for a user
+// GetCaseEvaluation returns the submitted evaluation of a case. It is empty before the report is sent, and for a user
 // who may not see the score sheets.
-func (s *Service) getCaseEvaluation(ctx context.Context, in *rest.CasePath) (*rest.Reply[Evaluation], error) {
+func (s *TenderService) GetCaseEvaluation(ctx context.Context, in *rest.CasePath) (*rest.Reply[Evaluation], error) {
 	none := rest.Answer(Evaluation{Members: []CommitteeMember{}, Signs: []purchases.Sign{}})
 	c, hidden, err := s.Cases.HiddenFields(ctx, in.Number)
 	if err != nil || slices.Contains(hidden, "sheets") {
@@ -236,7 +236,7 @@ const noSitting = -1
 
 // evaluationTask returns the first unfinished, or else the last, evaluation task of the current round of offers. It
 // ignores the tasks of added signers, and returns the zero value if there is none.
-func (s *Service) evaluationTask(ctx context.Context, m meeting) (last record.Task, err error) {
+func (s *TenderService) evaluationTask(ctx context.Context, m meeting) (last record.Task, err error) {
 	desk, err := s.Reader.CaseDesk(ctx, access.Everything, m.Case)
 	for _, t := range desk.Tasks {
 		if t.Stage == m.hooks.EvaluationStage && t.Added == "" && !t.OpenedAt.Before(m.tender.Last().From) &&
@@ -249,7 +249,7 @@ func (s *Service) evaluationTask(ctx context.Context, m meeting) (last record.Ta
 
 // evaluationView returns the standings, members and signs of a report. sitting is the round of the evaluation stage in
 // which links are valid.
-func (s *Service) evaluationView(
+func (s *TenderService) evaluationView(
 	ctx context.Context, m meeting, c completedReport, sitting int,
 ) (*rest.Reply[Evaluation], error) {
 	standings, err := m.hooks.Standings(ctx, m.Case, c.form, s.Clock.Now())
@@ -290,6 +290,6 @@ func (s *Service) evaluationView(
 }
 
 // isLinkValid reports whether a scoring link has not expired and was issued in round sitting of the evaluation stage.
-func (s *Service) isLinkValid(l *committee.Link, sitting int) bool {
+func (s *TenderService) isLinkValid(l *committee.Link, sitting int) bool {
 	return l.Sitting == sitting && s.Clock.Engine().Before(l.Until)
 }

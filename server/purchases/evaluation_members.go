@@ -28,7 +28,7 @@ type ScoringLink struct {
 }
 
 // inviteMember issues a scoring link for a member whom the typed report lists. The member's earlier link stops working.
-func (s *Service) inviteMember(
+func (s *TenderService) inviteMember(
 	ctx context.Context, in *rest.CaseBody[ScoringInvitation],
 ) (*rest.Reply[ScoringLink], error) {
 	m, typed, err := s.loadTypedReport(ctx, in.Number, in.Body.Form)
@@ -75,7 +75,7 @@ func (s *Service) inviteMember(
 
 	// The secret is in the URL's fragment, which browsers do not send, so it appears in no access
 	// log or Referer header.
-	url := s.Proxies.Origin(ctx, s.PublicURL) + expertsPath + "#" + member.ID + "." + secret
+	url := s.Proxies.Origin(ctx, s.PublicURL) + ExpertsPath + "#" + member.ID + "." + secret
 	return rest.Answer(ScoringLink{URL: url, Hours: int(committee.LinkLife.Hours())}), nil
 }
 
@@ -87,7 +87,7 @@ type MemberChange struct {
 }
 
 // changeMember revokes a member's link, asks the member to review the marks, or replaces or reinstates the member.
-func (s *Service) changeMember(ctx context.Context, in *rest.CaseBody[MemberChange]) (*struct{}, error) {
+func (s *TenderService) changeMember(ctx context.Context, in *rest.CaseBody[MemberChange]) (*struct{}, error) {
 	m, typed, err := s.loadTypedReport(ctx, in.Number, json.RawMessage("{}"))
 	if err != nil {
 		return nil, err

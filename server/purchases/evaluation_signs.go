@@ -16,19 +16,19 @@ import (
 
 // meetingOffers returns the opened offers that the evaluation m judges: those of a purchase's last round, or of all
 // rounds of a call for projects. It keeps only the last offer of each organisation.
-func (s *Service) meetingOffers(ctx context.Context, m meeting) (all []openedOffer, err error) {
+func (s *TenderService) meetingOffers(ctx context.Context, m meeting) (all []RoundOffer, err error) {
 	for i, r := range m.tender.Rounds {
 		if !r.Opened || (m.tender.Call == nil && i+1 < m.Round) {
 			continue
 		}
-		round := roundOf(m.Case, m.tender, i+1)
+		round := RoundOf(m.Case, m.tender, i+1)
 		offers, err := s.Bidding.Open(ctx, round)
 		if err != nil {
 			return nil, err
 		}
 		for _, o := range offers {
-			all = slices.DeleteFunc(all, func(earlier openedOffer) bool { return earlier.Supplier.ID == o.Supplier.ID })
-			all = append(all, openedOffer{o, round})
+			all = slices.DeleteFunc(all, func(earlier RoundOffer) bool { return earlier.Supplier.ID == o.Supplier.ID })
+			all = append(all, RoundOffer{o, round})
 		}
 	}
 	return all, nil
@@ -36,7 +36,7 @@ func (s *Service) meetingOffers(ctx context.Context, m meeting) (all []openedOff
 
 // findOffer returns the online offer of the firm with that name and credit code, or false if no offer or more
 // than one matches.
-func findOffer(offers []openedOffer, name, code string) (openedOffer, bool) {
+func findOffer(offers []RoundOffer, name, code string) (RoundOffer, bool) {
 	firms := make([]identity.Firm, len(offers))
 	for i, o := range offers {
 		firms[i] = identity.Firm{Name: o.Supplier.Name, Code: o.Supplier.Code}
@@ -44,12 +44,12 @@ func findOffer(offers []openedOffer, name, code string) (openedOffer, bool) {
 	if at := (identity.Firm{Name: name, Code: code}).Find(firms); len(at) == 1 {
 		return offers[at[0]], true
 	}
-	return openedOffer{}, false
+	return RoundOffer{}, false
 }
 
 // findCollusionSigns returns the signs of collusion among all bidders, qualified or not, and none for an informal
 // evaluation. It does not compare the sums that a call's proposals ask for, because their projects differ.
-func (s *Service) findCollusionSigns(
+func (s *TenderService) findCollusionSigns(
 	ctx context.Context, m meeting, standings purchases.Standings,
 ) ([]purchases.Sign, error) {
 	if standings.Informal {
@@ -87,7 +87,7 @@ func (s *Service) findCollusionSigns(
 
 // buyersTemplate returns the buyer's published text and files of all rounds, which offers may share without a
 // sign of collusion.
-func (s *Service) buyersTemplate(ctx context.Context, m meeting) (committee.Template, error) {
+func (s *TenderService) buyersTemplate(ctx context.Context, m meeting) (committee.Template, error) {
 	ids := slicex.FlatMap(m.tender.Rounds, func(r purchases.TenderRound) []string { return r.Papers })
 	papers, err := s.Reader.Attachments(ctx, ids)
 	template := committee.Template{Text: m.tender.Need}
@@ -107,7 +107,7 @@ func (s *Service) buyersTemplate(ctx context.Context, m meeting) (committee.Temp
 		return template, err
 	}
 
-	_, issued, err := s.loadIssuedDocuments(ctx, m.Case, nil)
+	_, issued, err := s.LoadIssuedDocuments(ctx, m.Case, nil)
 	for _, d := range issued {
 		template.Files = append(template.Files, s.examineFile(ctx,
 			m.Case+"/"+d.Kind.Key+"/"+d.ID,
@@ -128,7 +128,7 @@ func (s *Service) buyersTemplate(ctx context.Context, m meeting) (committee.Temp
 // examineFile calls read for a file's content, and returns its digest and authors, cached by key. known is what the
 // caller already knows of the file; if read fails, the error is logged and known is returned, so that the report
 // can still be sent.
-func (s *Service) examineFile(
+func (s *TenderService) examineFile(
 	ctx context.Context, key string, known committee.File, read func() ([]byte, error),
 ) committee.File {
 	if f, cached := s.examined.Get(key, 0); cached {

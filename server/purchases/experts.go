@@ -3,6 +3,7 @@ package purchases
 import (
 	"cmp"
 	"context"
+	"embed"
 	"net/http"
 	"strconv"
 	"strings"
@@ -21,14 +22,17 @@ import (
 // This file serves the pages on which the members of an evaluation committee (the experts) declare any ties to the
 // bidders and score their offers.
 
-// expertsPath is where the members of a committee score (评审), without an account. A link is this path with the
+// ExpertsPath is where the members of a committee score (评审), without an account. A link is this path with the
 // member's id and a secret as its fragment, which a script posts. From then on a cookie, limited to the member's own
 // path, identifies the browser.
-const expertsPath = "/ps"
+const ExpertsPath = "/ps"
 
 const expertCookie = "gongzhi-ps"
 
-var expertTemplate = htmlpage.Screen(templates, nil, "templates/experts/page.html")
+//go:embed templates/experts
+var expertFiles embed.FS
+
+var expertTemplate = htmlpage.Screen(expertFiles, nil, "templates/experts/page.html")
 
 var (
 	errLink = procedure.Errorf(procedure.NotFound, committee.CodeLink,
@@ -44,25 +48,25 @@ type expertVisit struct {
 	task    record.Task
 }
 
-func (v expertVisit) scoringPagePath() string { return expertsPath + "/" + v.member.ID }
+func (v expertVisit) scoringPagePath() string { return ExpertsPath + "/" + v.member.ID }
 
 // expertHandler builds a page. A page that it returns with an error is shown with the error's message.
 type expertHandler func(ctx context.Context, g *gin.Context, form rest.Form) (expertPage, error)
 
-func (s *Service) expertPages() http.Handler {
+func (s *TenderService) ExpertPages() http.Handler {
 	pages := rest.NewGin(s.Proxies)
-	pages.GET(expertsPath, s.expertRoute(func(context.Context, *gin.Context, rest.Form) (expertPage, error) {
+	pages.GET(ExpertsPath, s.expertRoute(func(context.Context, *gin.Context, rest.Form) (expertPage, error) {
 		return expertPage{Show: "enter"}, nil
 	}))
-	pages.GET(expertsPath+"/enter.js", func(g *gin.Context) {
-		g.FileFromFS("templates/experts/enter.js", http.FS(templates))
+	pages.GET(ExpertsPath+"/enter.js", func(g *gin.Context) {
+		g.FileFromFS("templates/experts/enter.js", http.FS(expertFiles))
 	})
-	pages.POST(expertsPath, s.expertRoute(s.openExpertLink))
-	pages.POST(expertsPath+"/:id/declare", s.expertRoute(s.declareTies))
-	pages.GET(expertsPath+"/:id", s.expertRoute(s.getScoringPage))
-	pages.POST(expertsPath+"/:id", s.expertRoute(s.saveMarks))
-	pages.POST(expertsPath+"/:id/recuse", s.expertRoute(s.recuseLater))
-	pages.GET(expertsPath+"/:id/files/:bidder/:file", s.serveExpertFile)
+	pages.POST(ExpertsPath, s.expertRoute(s.openExpertLink))
+	pages.POST(ExpertsPath+"/:id/declare", s.expertRoute(s.declareTies))
+	pages.GET(ExpertsPath+"/:id", s.expertRoute(s.getScoringPage))
+	pages.POST(ExpertsPath+"/:id", s.expertRoute(s.saveMarks))
+	pages.POST(ExpertsPath+"/:id/recuse", s.expertRoute(s.recuseLater))
+	pages.GET(ExpertsPath+"/:id/files/:bidder/:file", s.serveExpertFile)
 	missing := func(g *gin.Context) { s.showExpert(g, expertPage{}, errLink) }
 	pages.NoRoute(missing)
 	pages.NoMethod(missing)
@@ -71,7 +75,7 @@ func (s *Service) expertPages() http.Handler {
 
 // expertRoute adapts a handler of the experts' pages to gin: it reads a posted form, limits the time and
 // renders the page.
-func (s *Service) expertRoute(handle expertHandler) gin.HandlerFunc {
+func (s *TenderService) expertRoute(handle expertHandler) gin.HandlerFunc {
 	return func(g *gin.Context) {
 		var form rest.Form
 		var page expertPage
@@ -89,7 +93,7 @@ func (s *Service) expertRoute(handle expertHandler) gin.HandlerFunc {
 }
 
 // showExpert renders an expert's page with the message of err, or redirects to page.next.
-func (s *Service) showExpert(g *gin.Context, page expertPage, err error) {
+func (s *TenderService) showExpert(g *gin.Context, page expertPage, err error) {
 	status := http.StatusOK
 	if err != nil {
 		m := htmlpage.Explain(g, s.Logger, err)
@@ -104,7 +108,7 @@ func (s *Service) showExpert(g *gin.Context, page expertPage, err error) {
 // admitExpert loads the committee member with that id, the evaluation and its task. The callback "proves" checks
 // the visitor's credential. It returns errLink if that check fails, the member's link is no longer valid, or the
 // evaluation is over.
-func (s *Service) admitExpert(
+func (s *TenderService) admitExpert(
 	ctx context.Context, id string, proves func(*committee.Member) bool,
 ) (v expertVisit, err error) {
 	if v.member, err = s.Committees.Member(ctx, id); err != nil {
@@ -144,7 +148,7 @@ func matchesBrowser(g *gin.Context) func(*committee.Member) bool {
 // openExpertLink checks a scoring link's secret, sets the browser's cookie and shows the declaration of interests; a
 // member who has declared is redirected to scoring. It stores nothing, so the clerk or a chat program can open a link
 // without using it up.
-func (s *Service) openExpertLink(ctx context.Context, g *gin.Context, form rest.Form) (expertPage, error) {
+func (s *TenderService) openExpertLink(ctx context.Context, g *gin.Context, form rest.Form) (expertPage, error) {
 	typed := form.Line("link")
 	id, secret, _ := strings.Cut(typed[strings.LastIndexByte(typed, '#')+1:], ".")
 	v, err := s.admitExpert(ctx, id, func(m *committee.Member) bool { return m.MatchesSecret(secret) })
@@ -169,7 +173,7 @@ func (s *Service) openExpertLink(ctx context.Context, g *gin.Context, form rest.
 
 // changeAsExpert locks v's member, repeats the credential check "proves" (errLink if it fails), and saves change as the
 // member's own act.
-func (s *Service) changeAsExpert(
+func (s *TenderService) changeAsExpert(
 	ctx context.Context,
 	g *gin.Context,
 	v expertVisit,
@@ -203,7 +207,7 @@ func (s *Service) changeAsExpert(
 
 // declareTies stores a member's declaration of interests. A tie to a bidder recuses the member; otherwise the link is
 // bound to this browser.
-func (s *Service) declareTies(ctx context.Context, g *gin.Context, form rest.Form) (expertPage, error) {
+func (s *TenderService) declareTies(ctx context.Context, g *gin.Context, form rest.Form) (expertPage, error) {
 	secret, cookie := form.Line("secret"), readExpertCookie(g)
 	opens := func(m *committee.Member) bool { return m.MatchesSecret(secret) }
 	v, err := s.admitExpert(ctx, g.Param("id"), opens)
@@ -240,7 +244,7 @@ func (s *Service) declareTies(ctx context.Context, g *gin.Context, form rest.For
 
 // admitBrowser is admitExpert for the member in the URL, who must have declared no ties. It refuses any but
 // the bound browser.
-func (s *Service) admitBrowser(ctx context.Context, g *gin.Context) (expertVisit, error) {
+func (s *TenderService) admitBrowser(ctx context.Context, g *gin.Context) (expertVisit, error) {
 	v, err := s.admitExpert(ctx, g.Param("id"), (*committee.Member).Declared)
 	if err == nil && !matchesBrowser(g)(&v.member) {
 		err = errOtherBrowser
@@ -249,7 +253,7 @@ func (s *Service) admitBrowser(ctx context.Context, g *gin.Context) (expertVisit
 }
 
 // recuseLater recuses a member who finds a tie to a bidder while reading the offers.
-func (s *Service) recuseLater(ctx context.Context, g *gin.Context, form rest.Form) (expertPage, error) {
+func (s *TenderService) recuseLater(ctx context.Context, g *gin.Context, form rest.Form) (expertPage, error) {
 	v, err := s.admitBrowser(ctx, g)
 	if err != nil {
 		return expertPage{}, err
@@ -264,7 +268,7 @@ func (s *Service) recuseLater(ctx context.Context, g *gin.Context, form rest.For
 	return page, cmp.Or(err, refused)
 }
 
-func (s *Service) getScoringPage(ctx context.Context, g *gin.Context, _ rest.Form) (expertPage, error) {
+func (s *TenderService) getScoringPage(ctx context.Context, g *gin.Context, _ rest.Form) (expertPage, error) {
 	v, err := s.admitBrowser(ctx, g)
 	if err != nil {
 		return expertPage{}, err
@@ -276,7 +280,7 @@ func (s *Service) getScoringPage(ctx context.Context, g *gin.Context, _ rest.For
 
 // saveMarks stores a member's typed marks. If one is invalid or the case is suspended, it stores none and shows
 // them with the errors.
-func (s *Service) saveMarks(ctx context.Context, g *gin.Context, form rest.Form) (expertPage, error) {
+func (s *TenderService) saveMarks(ctx context.Context, g *gin.Context, form rest.Form) (expertPage, error) {
 	v, err := s.admitBrowser(ctx, g)
 	if err != nil {
 		return expertPage{}, err
@@ -306,7 +310,7 @@ func (s *Service) saveMarks(ctx context.Context, g *gin.Context, form rest.Form)
 
 // serveExpertFile runs sendExpertFile, which sends a member a file of an offer, with a timeout, and shows
 // its error as a page.
-func (s *Service) serveExpertFile(g *gin.Context) {
+func (s *TenderService) serveExpertFile(g *gin.Context) {
 	ctx, cancel := context.WithTimeout(g.Request.Context(), rest.ExportTimeout)
 	defer cancel()
 	if err := s.sendExpertFile(ctx, g); err != nil {
@@ -314,7 +318,7 @@ func (s *Service) serveExpertFile(g *gin.Context) {
 	}
 }
 
-func (s *Service) sendExpertFile(ctx context.Context, g *gin.Context) error {
+func (s *TenderService) sendExpertFile(ctx context.Context, g *gin.Context) error {
 	v, err := s.admitBrowser(ctx, g)
 	if err != nil {
 		return err
@@ -326,7 +330,7 @@ func (s *Service) sendExpertFile(ctx context.Context, g *gin.Context) error {
 	}
 	bidder, _ := strconv.Atoi(g.Param("bidder")) // a malformed number is 0, and positions count from 1
 	file, _ := strconv.Atoi(g.Param("file"))
-	var o openedOffer
+	var o RoundOffer
 	if all := v.member.Link.Bidders; bidder >= 1 && bidder <= len(all) {
 		o, _ = findOffer(offers, all[bidder-1].Name, all[bidder-1].Code)
 	}

@@ -80,11 +80,11 @@ func declarationPage(v expertVisit, secret string) expertPage {
 
 // scoringPage builds a member's page with the offers, the signs of collusion and the saved marks. If typed is not nil,
 // the page shows the marks that it returns instead, with the error messages in wrong.
-func (s *Service) scoringPage(
+func (s *TenderService) scoringPage(
 	ctx context.Context, v expertVisit, typed func(committee.Cell) string, wrong map[committee.Cell]string,
 ) (expertPage, error) {
 	page, link := newExpertPage("score", v), v.member.Link
-	page.Notice, page.Asked = suppliersPath+"/cg/"+url.PathEscape(v.meeting.Case), v.member.Asked
+	page.Notice, page.Asked = SuppliersPath+"/cg/"+url.PathEscape(v.meeting.Case), v.member.Asked
 	page.Scores, page.Scored = len(link.Criteria) > 0, len(v.member.Sheets)
 	offers, err := s.meetingOffers(ctx, v.meeting)
 	if err != nil {
@@ -92,12 +92,15 @@ func (s *Service) scoringPage(
 	}
 
 	tender := v.meeting.tender
-	finals, err := s.buyerFinals(ctx, tender, roundOf(v.meeting.Case, tender, v.meeting.Round))
+	finals, err := s.BuyerFinals(ctx, tender, RoundOf(v.meeting.Case, tender, v.meeting.Round))
 	if err != nil {
 		return expertPage{}, err
 	}
 
-	page.Ceiling = tenderView{Tender: tender}.CeilingYuan()
+	if tender.Ceiling != 0 {
+		page.Ceiling = rules.Yuan(tender.Ceiling)
+	}
+
 	for i, b := range link.Bidders {
 		row := &page.Bidders[i]
 		row.Finals = describeFinalPrices(finals, identity.Firm{Name: b.Name, Code: b.Code})
@@ -150,7 +153,7 @@ func describeFinalPrices(rounds []FinalPriceRound, bidder identity.Firm) (lines 
 }
 
 // setOffer copies an online offer into the bidder's row. files is the path under which its files are served.
-func (b *expertBidder) setOffer(o openedOffer, files string) {
+func (b *expertBidder) setOffer(o RoundOffer, files string) {
 	b.Online = true
 	b.Project = o.Project
 	b.Price = rules.Yuan(o.Price)
@@ -164,7 +167,7 @@ func (b *expertBidder) setOffer(o openedOffer, files string) {
 }
 
 // findSignsFromStoredForm computes the signs of collusion among the bidders on the case's stored form.
-func (s *Service) findSignsFromStoredForm(ctx context.Context, m meeting) ([]purchases.Sign, error) {
+func (s *TenderService) findSignsFromStoredForm(ctx context.Context, m meeting) ([]purchases.Sign, error) {
 	form, err := s.Reader.CaseForm(ctx, m.Case)
 	if err != nil {
 		return nil, err

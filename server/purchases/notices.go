@@ -9,7 +9,6 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
-	"gongzhi/internal/cases"
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/purchases"
@@ -63,33 +62,33 @@ type PlacementEntry struct {
 	Retract bool          `json:"retract,omitempty" doc:"the notice has not appeared after all"`
 }
 
-// caseNotices holds the notices of a case, with their publication duties and placements.
-type caseNotices struct {
-	notices []record.Notice
-	duties  map[string]purchases.NoticeDuty
-	records []placement.Placement
-	current map[string]placement.Placement
+// CaseNotices holds the notices of a case, with their publication duties and placements.
+type CaseNotices struct {
+	Notices []record.Notice
+	Duties  map[string]purchases.NoticeDuty
+	Records []placement.Placement
+	Current map[string]placement.Placement
 }
 
-// publishesNotices reports whether this feature handles the notices of a kind of case.
-func (s *Service) publishesNotices(kind procedure.Kind) bool {
-	return s.Hooks[kind].NoticeDuties != nil || s.servesPurchase(procedure.Procedure{Kind: kind})
+// PublishesNotices reports whether this feature handles the notices of a kind of case.
+func (s *TenderService) PublishesNotices(kind procedure.Kind) bool {
+	return s.Hooks[kind].NoticeDuties != nil || s.ServesPurchase(procedure.Procedure{Kind: kind})
 }
 
-// loadNotices returns a case's notices, what the law requires for each, and where each was published. Cases of other
+// LoadNotices returns a case's notices, what the law requires for each, and where each was published. Cases of other
 // features get none.
-func (s *Service) loadNotices(ctx context.Context, c record.Case) (p caseNotices, err error) {
-	if !s.publishesNotices(c.Kind) {
+func (s *TenderService) LoadNotices(ctx context.Context, c record.Case) (p CaseNotices, err error) {
+	if !s.PublishesNotices(c.Kind) {
 		return p, nil
 	}
-	if p.notices, err = s.Cases.CaseNotices(ctx, c.Number); err != nil || len(p.notices) == 0 {
+	if p.Notices, err = s.Cases.CaseNotices(ctx, c.Number); err != nil || len(p.Notices) == 0 {
 		return p, err
 	}
-	if p.records, err = s.Placements.Placements(ctx, c.Number); err != nil {
+	if p.Records, err = s.Placements.Placements(ctx, c.Number); err != nil {
 		return p, err
 	}
 
-	p.current = placement.Current(p.records)
+	p.Current = placement.Current(p.Records)
 	noticeDuties := s.Hooks[c.Kind].NoticeDuties
 	if noticeDuties == nil {
 		return p, nil
@@ -109,12 +108,12 @@ func (s *Service) loadNotices(ctx context.Context, c record.Case) (p caseNotices
 		return p, err
 	}
 
-	if p.duties, err = noticeDuties(cal, form, events, placement.Days(p.records)); err != nil {
+	if p.Duties, err = noticeDuties(cal, form, events, placement.Days(p.Records)); err != nil {
 		return p, err
 	}
-	for _, n := range p.notices { // a correction notice goes where the corrected notice went
-		if of, has := p.duties[n.Corrects]; has {
-			p.duties[n.ID] = purchases.NoticeDuty{Required: of.Required, Early: of.Early}
+	for _, n := range p.Notices { // a correction notice goes where the corrected notice went
+		if of, has := p.Duties[n.Corrects]; has {
+			p.Duties[n.ID] = purchases.NoticeDuty{Required: of.Required, Early: of.Early}
 		}
 	}
 
@@ -123,29 +122,33 @@ func (s *Service) loadNotices(ctx context.Context, c record.Case) (p caseNotices
 
 // invitationMedium returns where and when a notice that invites suppliers was published, or "" if that is not recorded.
 // For a lot's excerpt it returns the placement of the project's notice.
-func (s *Service) invitationMedium(ctx context.Context, c record.Case, notice string) (string, calendar.Date, error) {
-	p, err := s.loadNotices(ctx, c)
+func (s *TenderService) invitationMedium(
+	ctx context.Context,
+	c record.Case,
+	notice string,
+) (string, calendar.Date, error) {
+	p, err := s.LoadNotices(ctx, c)
 	if err != nil {
 		return "", calendar.Date{}, err
 	}
 
-	if _, placed := p.current[notice]; !placed && p.duties[notice].Repeats {
+	if _, placed := p.Current[notice]; !placed && p.Duties[notice].Repeats {
 		project, err := s.Reader.Case(ctx, access.Everything, c.Parent)
 		if err != nil {
 			return "", calendar.Date{}, err
 		}
-		if p, err = s.loadNotices(ctx, project); err != nil {
+		if p, err = s.LoadNotices(ctx, project); err != nil {
 			return "", calendar.Date{}, err
 		}
 		notice = ""
-		for _, n := range p.notices {
-			if p.duties[n.ID].Invites {
+		for _, n := range p.Notices {
+			if p.Duties[n.ID].Invites {
 				notice = n.ID
 			}
 		}
 	}
 
-	if placed, is := p.current[notice]; is {
+	if placed, is := p.Current[notice]; is {
 		return placed.Medium + "（" + placed.Where + "）", placed.Day, nil
 	}
 	return "", calendar.Date{}, nil
@@ -165,9 +168,9 @@ func viewPlacement(p placement.Placement) PlacementView {
 
 // noticePublisher returns the actor as which the session publishes the notices of a case: the buyer or agent of a
 // purchase, and otherwise the post that files such cases.
-func (s *Service) noticePublisher(ctx context.Context, c record.Case) (procedure.Actor, bool, error) {
+func (s *TenderService) noticePublisher(ctx context.Context, c record.Case) (procedure.Actor, bool, error) {
 	p, _ := s.Cases.Procedure(c.Kind)
-	if !s.publishesNotices(c.Kind) || s.servesPurchase(p) {
+	if !s.PublishesNotices(c.Kind) || s.ServesPurchase(p) {
 		return s.tenderActor(ctx, c)
 	}
 	by, may := access.From(ctx).ActorFor(procedure.Holder{Unit: c.Unit, Role: p.Initiator}, c.Kind)
@@ -175,13 +178,16 @@ func (s *Service) noticePublisher(ctx context.Context, c record.Case) (procedure
 }
 
 // listCasePlacements returns the notices of a visible case, each with where it was published outside.
-func (s *Service) listCasePlacements(ctx context.Context, in *rest.CasePath) (*rest.Reply[CasePlacements], error) {
+func (s *TenderService) listCasePlacements(
+	ctx context.Context,
+	in *rest.CasePath,
+) (*rest.Reply[CasePlacements], error) {
 	c, err := s.Access.VisibleCase(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
 
-	p, err := s.loadNotices(ctx, c)
+	p, err := s.LoadNotices(ctx, c)
 	if err != nil {
 		return nil, err
 	}
@@ -190,12 +196,12 @@ func (s *Service) listCasePlacements(ctx context.Context, in *rest.CasePath) (*r
 		return nil, err
 	}
 
-	for _, n := range p.notices {
-		duty := p.duties[n.ID]
+	for _, n := range p.Notices {
+		duty := p.Duties[n.ID]
 		v := PlacedNotice{
 			ID:       n.ID,
 			Title:    n.Title,
-			Label:    p.label(n),
+			Label:    p.Label(n),
 			Required: duty.Required,
 			Late:     duty.Late,
 			Short:    duty.Short,
@@ -205,13 +211,13 @@ func (s *Service) listCasePlacements(ctx context.Context, in *rest.CasePath) (*r
 			return nil, err
 		}
 
-		for _, r := range p.records {
+		for _, r := range p.Records {
 			if r.Notice == n.ID {
 				v.History = append(v.History, viewPlacement(r))
 			}
 		}
 
-		if _, placed := p.current[n.ID]; placed {
+		if _, placed := p.Current[n.ID]; placed {
 			v.Current = &v.History[len(v.History)-1]
 		}
 		out.Notices = append(out.Notices, v)
@@ -222,7 +228,7 @@ func (s *Service) listCasePlacements(ctx context.Context, in *rest.CasePath) (*r
 
 // recordPlacement stores where a notice was published outside, or a correction or retraction, and then logs it in the
 // case. Only the notice's publisher may. A repeated request completes what the first left undone.
-func (s *Service) recordPlacement(
+func (s *TenderService) recordPlacement(
 	ctx context.Context, in *rest.CaseBody[PlacementEntry],
 ) (*rest.Reply[CasePlacements], error) {
 	c, err := s.Access.VisibleCase(ctx, in.Number)
@@ -239,16 +245,16 @@ func (s *Service) recordPlacement(
 			"仅发布公告的单位或其委托的代理机构可登记发布情况。请切换到相应的岗位。")
 	}
 
-	p, err := s.loadNotices(ctx, c)
+	p, err := s.LoadNotices(ctx, c)
 	if err != nil {
 		return nil, err
 	}
-	at := slices.IndexFunc(p.notices, func(n record.Notice) bool { return n.ID == in.Body.Notice })
+	at := slices.IndexFunc(p.Notices, func(n record.Notice) bool { return n.ID == in.Body.Notice })
 	if at < 0 {
 		return nil, procedure.Invalidf("placement.notice", "本办件中未找到该公告，请刷新后重新选择。")
 	}
 
-	n := p.notices[at]
+	n := p.Notices[at]
 	b := in.Body
 	call := rest.CallOf(ctx)
 
@@ -260,17 +266,17 @@ func (s *Service) recordPlacement(
 		At:     s.Clock.Now(),
 	}
 
-	old, placed := p.current[n.ID]
+	old, placed := p.Current[n.ID]
 	if !b.Retract {
 		entry.Medium = strings.TrimSpace(b.Medium)
 		entry.Where = strings.TrimSpace(b.Where)
 		entry.Day = b.Day
-		if err := checkPlacement(c, p.duties[n.ID], calendar.DateOf(n.From), old, entry); err != nil {
+		if err := checkPlacement(c, p.Duties[n.ID], calendar.DateOf(n.From), old, entry); err != nil {
 			return nil, err
 		}
 	}
 
-	switch repeated := slices.ContainsFunc(p.records, func(r placement.Placement) bool { return r.ID == entry.ID }); {
+	switch repeated := slices.ContainsFunc(p.Records, func(r placement.Placement) bool { return r.ID == entry.ID }); {
 	case repeated:
 	case old.Same(entry):
 		return s.listCasePlacements(ctx, &in.CasePath)
@@ -278,7 +284,7 @@ func (s *Service) recordPlacement(
 		return nil, procedure.Invalidf("placement.why", "该公告已登记：%s如需更正，请写明原因。", old.Text())
 	}
 
-	if err := s.Placements.AddPlacement(record.ActingAs(ctx, by), c.Number, p.label(n), entry); err != nil {
+	if err := s.Placements.AddPlacement(record.ActingAs(ctx, by), c.Number, p.Label(n), entry); err != nil {
 		return nil, err
 	}
 	out, err := s.listCasePlacements(ctx, &in.CasePath)
@@ -286,8 +292,8 @@ func (s *Service) recordPlacement(
 		return nil, err
 	}
 
-	text := "《" + p.label(n) + "》" + entry.Text() + out.Body.Notices[at].Late
-	return out, s.Cases.LogPlacement(ctx, call, c, by, text, p.duties[n.ID].PlacedOn(entry.Day))
+	text := "《" + p.Label(n) + "》" + entry.Text() + out.Body.Notices[at].Late
+	return out, s.Cases.LogPlacement(ctx, call, c, by, text, p.Duties[n.ID].PlacedOn(entry.Day))
 }
 
 // checkPlacement validates the placement that replaces old, for a notice that has appeared here on the day posted. Only
@@ -305,35 +311,4 @@ func checkPlacement(
 			"办件已结束，发布日期不得早于办件进入该公告环节的日期（%s）。请核对日期和所选公告。", reached.Long())
 	}
 	return nil
-}
-
-// archivePlacements adds where each notice appeared, and which required placements are not recorded.
-func (s *Service) archivePlacements(ctx context.Context, c record.Case, list *cases.Archive) error {
-	p, err := s.loadNotices(ctx, c)
-	for _, n := range p.notices {
-		var lines []string
-		at := n.From
-		for _, r := range p.records {
-			if r.Notice == n.ID {
-				lines, at = append(lines, r.By.Title()+" "+preciseTime(r.At)+" 登记："+r.Text()), r.At
-			}
-		}
-
-		current, placed := p.current[n.ID]
-		what := "未登记本公告在指定媒体的发布情况。"
-		if placed {
-			what = current.Text() + p.duties[n.ID].Late
-		} else if !p.duties[n.ID].Required && len(lines) == 0 {
-			continue
-		}
-
-		list.Add("公告", cases.ArchiveFile{
-			Name:    p.label(n) + "的发布记录",
-			What:    what,
-			At:      at,
-			Link:    cases.CasePage(c.Number, "?tab=notices"),
-			Content: textFile(append([]string{n.Title, what, ""}, lines...)...),
-		})
-	}
-	return err
 }

@@ -10,7 +10,6 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
-	"gongzhi/internal/cases"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 )
@@ -32,34 +31,38 @@ type publicFile struct{ Name, Path string }
 type publicPlacement struct{ Medium, Where, Link, Day string }
 
 // publicNotices returns the notices of a case, the newest first.
-func (s *Service) publicNotices(ctx context.Context, v supplierVisit, number string) (all []publicNotice, err error) {
+func (s *SupplierService) publicNotices(
+	ctx context.Context,
+	v supplierVisit,
+	number string,
+) (all []publicNotice, err error) {
 	c, err := s.Reader.Case(ctx, access.Everything, number)
 	if err != nil {
 		return nil, err
 	}
 
-	p, err := s.loadNotices(ctx, c)
+	p, err := s.Tenders.LoadNotices(ctx, c)
 	if err != nil {
 		return nil, err
 	}
 
 	origin := s.Proxies.OriginOf(v.Request, s.PublicURL)
-	for _, n := range slices.Backward(p.notices) {
+	for _, n := range slices.Backward(p.Notices) {
 		view := publicNotice{
 			Title:        n.Title,
-			Label:        p.label(n),
-			Text:         withOrigin(n.Text, origin),
+			Label:        p.Label(n),
+			Text:         WithOrigin(n.Text, origin),
 			ID:           n.ID,
 			Note:         n.StateNote,
 			Successors:   n.Successors,
 			Signed:       n.Signed,
-			Day:          cmp.Or(p.duties[n.ID].FirstOn, calendar.DateOf(n.From)).Long(),
-			EndsContract: p.duties[n.ID].EndsContract,
-			Cancels:      p.duties[n.ID].Cancels,
-			Refund:       p.duties[n.ID].Refund,
+			Day:          cmp.Or(p.Duties[n.ID].FirstOn, calendar.DateOf(n.From)).Long(),
+			EndsContract: p.Duties[n.ID].EndsContract,
+			Cancels:      p.Duties[n.ID].Cancels,
+			Refund:       p.Duties[n.ID].Refund,
 		}
 
-		if placed, is := p.current[n.ID]; is {
+		if placed, is := p.Current[n.ID]; is {
 			view.Placed = &publicPlacement{
 				Medium: placed.Medium,
 				Where:  placed.Where,
@@ -68,13 +71,13 @@ func (s *Service) publicNotices(ctx context.Context, v supplierVisit, number str
 			}
 		}
 
-		files, withdrawals, err := s.publicFiles(ctx, p.duties[n.ID])
+		files, withdrawals, err := s.Tenders.PublicFiles(ctx, p.Duties[n.ID])
 		if err != nil {
 			return nil, err
 		}
 		view.Withdrawals = withdrawals
 		for _, f := range files {
-			view.Files = append(view.Files, publicFile{f.Name, noticeFilePath(number, f)})
+			view.Files = append(view.Files, publicFile{f.Name, NoticeFilePath(number, f)})
 		}
 
 		all = append(all, view)
@@ -84,7 +87,7 @@ func (s *Service) publicNotices(ctx context.Context, v supplierVisit, number str
 }
 
 // casePage returns the public page of a case: its tender, or only its notices if it has not invited suppliers yet.
-func (s *Service) casePage(ctx context.Context, v supplierVisit) (supplierPage, error) {
+func (s *SupplierService) casePage(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page, missing := s.tenderPage(ctx, v)
 	if refusal := procedure.AsError(missing); refusal == nil || refusal.Code != "tender.not_found" {
 		return page, missing
@@ -100,7 +103,7 @@ func (s *Service) casePage(ctx context.Context, v supplierVisit) (supplierPage, 
 }
 
 // sendNoticeFile sends an attachment that is public with a notice.
-func (s *Service) sendNoticeFile(ctx context.Context, g *gin.Context) error {
+func (s *SupplierService) sendNoticeFile(ctx context.Context, g *gin.Context) error {
 	none := procedure.Errorf(procedure.NotFound, "attachment.not_found", "未找到该文件，请返回公告重新下载。")
 	c, err := s.Reader.Case(ctx, access.Everything, g.Param("number"))
 	if procedure.AsError(err) != nil {
@@ -110,13 +113,13 @@ func (s *Service) sendNoticeFile(ctx context.Context, g *gin.Context) error {
 		return err
 	}
 
-	p, err := s.loadNotices(ctx, c)
+	p, err := s.Tenders.LoadNotices(ctx, c)
 	if err != nil {
 		return err
 	}
 
-	for _, n := range p.notices {
-		files, _, err := s.publicFiles(ctx, p.duties[n.ID])
+	for _, n := range p.Notices {
+		files, _, err := s.Tenders.PublicFiles(ctx, p.Duties[n.ID])
 		if err != nil {
 			return err
 		}
@@ -126,34 +129,6 @@ func (s *Service) sendNoticeFile(ctx context.Context, g *gin.Context) error {
 	}
 
 	return none
-}
-
-// listPublications returns the documents of a case's current invitation, and the files of its notices.
-func (s *Service) listPublications(ctx context.Context, c record.Case) (all []cases.Publication, _ error) {
-	tender, invites, err := s.loadTender(ctx, c)
-	if err != nil {
-		return nil, err
-	}
-	if invites {
-		files, err := s.loadAttachments(ctx, tender.Last().Papers)
-		if err != nil {
-			return nil, err
-		}
-		all = append(all, cases.Publication{Files: files, IsRequired: true})
-	}
-
-	p, err := s.loadNotices(ctx, c)
-	if err != nil {
-		return nil, err
-	}
-	for _, n := range p.notices {
-		files, err := s.loadEnclosedFiles(ctx, p.duties[n.ID])
-		if err != nil {
-			return nil, err
-		}
-		all = append(all, cases.Publication{Files: files, IsRequired: !n.State.IsOver()})
-	}
-	return all, nil
 }
 
 // recentDays is how long the home page lists a notice that has no period of its own.
@@ -172,18 +147,18 @@ type listedNotice struct {
 
 // loadListedNotices returns, cached and oldest first, a case's notices for the home page. It omits those that repeat
 // the parent's notice.
-func (s *Service) loadListedNotices(ctx context.Context, c record.Case) (list []listedNotice, err error) {
+func (s *SupplierService) loadListedNotices(ctx context.Context, c record.Case) (list []listedNotice, err error) {
 	if cached, found := s.listings.GetCase(c); found {
 		return cached, nil
 	}
 
-	p, err := s.loadNotices(ctx, c)
+	p, err := s.Tenders.LoadNotices(ctx, c)
 	if err != nil {
 		return nil, err
 	}
 
-	for _, n := range p.notices {
-		if p.duties[n.ID].Repeats {
+	for _, n := range p.Notices {
+		if p.Duties[n.ID].Repeats {
 			continue
 		}
 		until, _ := calendar.ParseDate(n.Until) // most have none
@@ -192,12 +167,12 @@ func (s *Service) loadListedNotices(ctx context.Context, c record.Case) (list []
 		}
 		list = append(list, listedNotice{
 			Title: n.Title + n.TitleMark(),
-			Path:  tenderPath(c.Number),
+			Path:  PublicPath(c.Number),
 			Buyer: n.Signed,
-			Day:   cmp.Or(p.duties[n.ID].FirstOn, calendar.DateOf(n.From)).Long(),
+			Day:   cmp.Or(p.Duties[n.ID].FirstOn, calendar.DateOf(n.From)).Long(),
 			Until: until,
 			from:  n.From,
-			early: p.duties[n.ID].Early,
+			early: p.Duties[n.ID].Early,
 		})
 	}
 
@@ -224,13 +199,13 @@ func (b *noticeBoard) add(c record.Case, list []listedNotice, today calendar.Dat
 }
 
 // homePage returns the suppliers' home page with the current notices.
-func (s *Service) homePage(ctx context.Context, v supplierVisit) (supplierPage, error) {
+func (s *SupplierService) homePage(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page, err := s.supplierHome(ctx, v)
 	if err != nil {
 		return page, err
 	}
 
-	all, err := s.loadCasesOfKinds(ctx, s.publishesNotices, nil)
+	all, err := s.loadCasesOfKinds(ctx, s.Tenders.PublishesNotices, nil)
 	if err != nil {
 		return page, err
 	}

@@ -1,17 +1,13 @@
 package purchases
 
 import (
-	"bytes"
 	"context"
-	"io"
 	"slices"
 	"time"
 
 	"gongzhi/internal/cases"
-	"gongzhi/internal/procedure"
 	"gongzhi/internal/purchases"
 	"gongzhi/internal/purchases/bidding"
-	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 	"gongzhi/server/rest"
 )
@@ -78,89 +74,6 @@ type OpenedFile struct {
 	Agreement bool `json:"agreement,omitempty" doc:"whether the file is the agreement of a consortium"`
 }
 
-// openedOffer is an offer with the round in which it was handed in.
-type openedOffer struct {
-	bidding.Offer
-	round bidding.Round
-}
-
-// openedRounds is what the session sees of the offers of a case.
-type openedRounds struct {
-	offers    []openedOffer
-	withheld  []string            // see CaseOffers.Withheld
-	withdrawn []bidding.Withdrawn // replaced or withdrawn before the opening
-	last      bidding.Round
-	opened    []bidding.Round
-	kase      record.Case
-	tender    purchases.Tender
-	count     int    // the number of rounds
-	state     string // see CaseOffers.State
-}
-
-// loadVisibleOffers decrypts the opened offers of the round numbered no, from 1. If no is 0, it takes all rounds of a
-// call for projects, or the last round of a purchase. A user who neither conducts the tender nor examines the case gets
-// the state "none" and no error.
-func (s *Service) loadVisibleOffers(ctx context.Context, number string, no int) (v openedRounds, err error) {
-	v.state = "none"
-	c, err := s.Access.VisibleCase(ctx, number)
-	if err != nil {
-		return v, err
-	}
-	if _, may, err := s.tenderActor(ctx, c); err != nil || (!may && !cases.IsExaminer(ctx)) {
-		return v, err
-	}
-
-	t, invites, err := s.loadTender(ctx, c)
-	v.count = len(t.Rounds)
-	if err != nil || !invites || no > v.count {
-		return v, err
-	}
-
-	v.kase, v.tender = c, t
-	first, until := 0, v.count
-	switch {
-	case no > 0:
-		first, until = no-1, no
-	case t.Call == nil:
-		first = v.count - 1
-	}
-
-	for i := first; i < until; i++ {
-		v.last = roundOf(number, t, i+1)
-		if !t.Rounds[i].Opened {
-			continue
-		}
-
-		offers, err := s.Bidding.Open(ctx, v.last)
-		if err != nil {
-			return v, err
-		}
-
-		for _, o := range offers {
-			if o.Withheld {
-				v.withheld = append(v.withheld, o.Supplier.Name)
-			} else {
-				v.offers = append(v.offers, openedOffer{o, v.last})
-			}
-		}
-
-		withdrawn, err := s.Bidding.Replaced(ctx, v.last)
-		if err != nil {
-			return v, err
-		}
-		v.withdrawn, v.opened = append(v.withdrawn, withdrawn...), append(v.opened, v.last)
-	}
-
-	switch r := t.Rounds[until-1]; {
-	case r.Taking, len(v.withheld) > 0:
-		v.state = "sealed"
-	case r.Opened:
-		v.state = "open"
-	} // otherwise the round ended before its opening, and its offers stay sealed
-
-	return v, nil
-}
-
 type offersInput struct {
 	rest.CasePath
 	Round int `query:"round" minimum:"0" doc:"the number of the round of offers, from 1; 0: the offers that count now"`
@@ -169,37 +82,37 @@ type offersInput struct {
 // getCaseOffers returns the offers that the user may read, with the withdrawn offers, password resets and final
 // prices of their rounds.
 func (s *Service) getCaseOffers(ctx context.Context, in *offersInput) (*rest.Reply[CaseOffers], error) {
-	opened, err := s.loadVisibleOffers(ctx, in.Number, in.Round)
-	offers := CaseOffers{State: opened.state, Offers: []OpenedOffer{}, Round: opened.last.No, Rounds: opened.count}
+	opened, err := s.Tenders.LoadVisibleOffers(ctx, in.Number, in.Round)
+	offers := CaseOffers{State: opened.State, Offers: []OpenedOffer{}, Round: opened.Last.No, Rounds: opened.Count}
 	if err != nil || offers.State == "none" {
 		return rest.Answer(offers), err
 	}
 
-	offers.Until, offers.Withheld = &opened.last.Until, opened.withheld
-	offers.Negotiated = opened.tender.Negotiated
-	if offers.Finals, err = s.buyerFinals(ctx, opened.tender, opened.last); err != nil {
+	offers.Until, offers.Withheld = &opened.Last.Until, opened.Withheld
+	offers.Negotiated = opened.Tender.Negotiated
+	if offers.Finals, err = s.Tenders.BuyerFinals(ctx, opened.Tender, opened.Last); err != nil {
 		return nil, err
 	}
 
 	var afterReset []string
-	for _, round := range opened.opened {
-		resets, prints, err := s.roundResets(ctx, opened.kase.Unit, opened.tender, round)
+	for _, round := range opened.Opened {
+		resets, prints, err := s.Suppliers.RoundResets(ctx, opened.Case.Unit, opened.Tender, round)
 		if err != nil {
 			return nil, err
 		}
 		offers.Resets, afterReset = append(offers.Resets, resets...), append(afterReset, prints...)
 	}
 
-	bidders := slicex.Map(opened.offers, func(o openedOffer) string { return o.Supplier.ID })
-	var known dealings
+	bidders := slicex.Map(opened.Offers, func(o RoundOffer) string { return o.Supplier.ID })
+	var known Dealings
 	if len(bidders) > 0 {
-		cases.NoteReading(ctx, opened.kase, cases.ReadsPrivateFields)
-		if known, err = s.unitDealings(ctx, opened.kase.Unit, bidders...); err != nil {
+		cases.NoteReading(ctx, opened.Case, cases.ReadsPrivateFields)
+		if known, err = s.Suppliers.UnitDealings(ctx, opened.Case.Unit, bidders...); err != nil {
 			return nil, err
 		}
 	}
 
-	for _, f := range opened.withdrawn {
+	for _, f := range opened.Withdrawn {
 		offers.Former = append(offers.Former, FormerOffer{
 			Fingerprint: f.Fingerprint,
 			At:          f.At,
@@ -209,7 +122,7 @@ func (s *Service) getCaseOffers(ctx context.Context, in *offersInput) (*rest.Rep
 		})
 	}
 
-	for _, o := range opened.offers {
+	for _, o := range opened.Offers {
 		mandates, err := s.Bidding.Store.Mandates(ctx, o.Supplier.ID)
 		if err != nil {
 			return nil, err
@@ -227,7 +140,7 @@ func (s *Service) getCaseOffers(ctx context.Context, in *offersInput) (*rest.Rep
 			Statement:   o.Statement,
 			At:          o.At,
 			Files:       []OpenedFile{},
-			Trust:       known.visibleMandate(mandates).Trust(),
+			Trust:       known.VisibleMandate(mandates).Trust(),
 			AfterReset:  slices.Contains(afterReset, o.Fingerprint),
 		}
 
@@ -239,48 +152,4 @@ func (s *Service) getCaseOffers(ctx context.Context, in *offersInput) (*rest.Rep
 	}
 
 	return rest.Answer(offers), nil
-}
-
-type offerFileInput struct {
-	rest.CasePath
-	Round int `query:"round" minimum:"0" doc:"the number of the round of offers, as in the list"`
-	Offer int `path:"offer" minimum:"1" doc:"the offer's position among those of the purchase, which is settled once they are opened"`
-	File  int `path:"file" minimum:"1" doc:"the file's position in the offer"`
-}
-
-func (s *Service) downloadOfferFile(ctx context.Context, in *offerFileInput) (*rest.Stream, error) {
-	f, content, err := s.openOfferFile(ctx, in)
-	if err != nil {
-		return nil, err
-	}
-
-	kase, err := s.Access.VisibleCase(ctx, in.Number)
-	if err != nil {
-		return nil, err
-	}
-	cases.NoteReading(ctx, kase, cases.ReadsOfferFiles)
-	return rest.StoredFile(s.Logger, f.Name, f.Type, int64(len(content)), io.NopCloser(bytes.NewReader(content))), nil
-}
-
-// openOfferFile decrypts a file of an opened offer. For a user who may not read the offers, the file is not found.
-func (s *Service) openOfferFile(ctx context.Context, in *offerFileInput) (f bidding.File, _ []byte, _ error) {
-	missing := procedure.Errorf(procedure.NotFound, bidding.CodeNone, "未找到该响应文件，或文件尚未开启。")
-	opened, err := s.loadVisibleOffers(ctx, in.Number, in.Round)
-	if err != nil {
-		return f, nil, err
-	}
-
-	if opened.state == "sealed" && in.Offer > len(opened.offers) {
-		if _, err := s.Bidding.Open(ctx, opened.last); err != nil { // its error says that the offers are still sealed
-			return f, nil, err
-		}
-	}
-
-	if opened.state == "none" || in.Offer > len(opened.offers) || in.File > len(opened.offers[in.Offer-1].Files) {
-		return f, nil, missing
-	}
-	o := opened.offers[in.Offer-1]
-	f = o.Files[in.File-1]
-	content, err := s.Bidding.File(ctx, o.round, o.Offer, f)
-	return f, content, err
 }

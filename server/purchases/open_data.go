@@ -50,7 +50,10 @@ type publicReleasesInput struct {
 
 // loadDisclosure returns the public record of a case. It is empty for an unknown number, and for a procedure
 // without open data.
-func (s *Service) loadDisclosure(ctx context.Context, number string) (record.Case, purchases.Disclosure, error) {
+func (s *ContractService) loadDisclosure(
+	ctx context.Context,
+	number string,
+) (record.Case, purchases.Disclosure, error) {
 	kase, err := s.Reader.Case(ctx, access.Everything, number)
 	if procedure.AsError(err) != nil {
 		return kase, purchases.Disclosure{}, nil
@@ -80,7 +83,7 @@ func (s *Service) loadDisclosure(ctx context.Context, number string) (record.Cas
 // loadReleaseSources returns the notices, contract books and renewals of the purchase or call to which a case belongs,
 // and of its lots or projects, for open data. It sets pub.Unit, pub.Buyer, pub.Page and pub.Renews. It returns nil if
 // no notice was published.
-func (s *Service) loadReleaseSources(
+func (s *ContractService) loadReleaseSources(
 	ctx context.Context, number string, pub *contracts.Publication,
 ) ([]contracts.Source, error) {
 	root, d, err := s.loadDisclosure(ctx, number)
@@ -92,7 +95,7 @@ func (s *Service) loadReleaseSources(
 	}
 
 	pub.Unit, pub.Buyer = root.Unit, cmp.Or(d.Notices[0].Buyer, root.UnitName)
-	pub.Page = func(number string) string { return s.Proxies.Origin(ctx, s.PublicURL) + tenderPath(number) }
+	pub.Page = func(number string) string { return s.Proxies.Origin(ctx, s.PublicURL) + PublicPath(number) }
 	if d.Renews != "" {
 		_, prior, err := s.loadDisclosure(ctx, d.Renews)
 		if err != nil {
@@ -136,7 +139,7 @@ func (s *Service) loadReleaseSources(
 }
 
 // renewalsOf returns the first notice of each case that renews the contract of a case.
-func (s *Service) renewalsOf(
+func (s *ContractService) renewalsOf(
 	ctx context.Context, number string, d purchases.Disclosure,
 ) (notices []purchases.Notice, err error) {
 	if !slices.ContainsFunc(d.Notices, func(n purchases.Notice) bool { return n.Contract != nil }) {
@@ -155,7 +158,7 @@ func (s *Service) renewalsOf(
 }
 
 // booksOf returns the books of all contracts that were registered for a case, void ones too, oldest first.
-func (s *Service) booksOf(
+func (s *ContractService) booksOf(
 	ctx context.Context, number string, summaries []contracts.Summary,
 ) (books []contracts.StoredBook, err error) {
 	for _, c := range summaries {
@@ -176,7 +179,7 @@ func (s *Service) booksOf(
 
 // prefixOf returns the ocid (open contracting id) prefix: that of the request, else that of the unit's district,
 // else the default.
-func (s *Service) prefixOf(ctx context.Context, unit string, q PrefixQuery) (string, error) {
+func (s *ContractService) prefixOf(ctx context.Context, unit string, q PrefixQuery) (string, error) {
 	units, err := s.Access.Units(ctx)
 	if err != nil {
 		return "", err
@@ -186,19 +189,22 @@ func (s *Service) prefixOf(ctx context.Context, unit string, q PrefixQuery) (str
 }
 
 // contractRelease returns the current state of a contract as open data.
-func (s *Service) contractRelease(ctx context.Context, in *releaseInput) (*rest.Reply[contracts.Release], error) {
-	h, err := s.loadContract(ctx, in.ID)
+func (s *ContractService) contractRelease(
+	ctx context.Context,
+	in *releaseInput,
+) (*rest.Reply[contracts.Release], error) {
+	h, err := s.LoadContract(ctx, in.ID)
 	if err != nil {
 		return nil, err
 	}
 
 	pub := contracts.Publication{
 		URI:   "urn:gongzhi:contract:" + in.ID,
-		Unit:  h.book.Unit,
-		Buyer: h.units[h.book.Unit].Name,
+		Unit:  h.Book.Unit,
+		Buyer: h.Units[h.Book.Unit].Name,
 	}
 
-	sources, err := s.loadReleaseSources(ctx, h.book.Case, &pub)
+	sources, err := s.loadReleaseSources(ctx, h.Book.Case, &pub)
 	if err != nil {
 		return nil, err
 	}
@@ -206,13 +212,16 @@ func (s *Service) contractRelease(ctx context.Context, in *releaseInput) (*rest.
 		return nil, err
 	}
 
-	release, err := contracts.LatestRelease(pub, sources, contracts.StoredBook{ID: in.ID, Book: h.book})
+	release, err := contracts.LatestRelease(pub, sources, contracts.StoredBook{ID: in.ID, Book: h.Book})
 	return rest.Answer(release), err
 }
 
 // publicReleases returns the public history of a purchase as Open Contracting (OCDS) releases. They are raw JSON,
 // because early releases lack fields that the release of a contract has.
-func (s *Service) publicReleases(ctx context.Context, in *publicReleasesInput) (*rest.Reply[json.RawMessage], error) {
+func (s *ContractService) publicReleases(
+	ctx context.Context,
+	in *publicReleasesInput,
+) (*rest.Reply[json.RawMessage], error) {
 	pub := contracts.Publication{URI: "urn:gongzhi:purchase:" + url.PathEscape(in.Purchase)}
 	sources, err := s.loadReleaseSources(ctx, in.Purchase, &pub)
 	if err != nil || len(sources) == 0 {
@@ -237,7 +246,7 @@ type PublicPurchase struct {
 
 // publicPurchases lists the purchases and calls that have a notice, the newest first. A page may be empty and
 // still have a next one.
-func (s *Service) publicPurchases(
+func (s *ContractService) publicPurchases(
 	ctx context.Context, in *rest.Paging,
 ) (*rest.Reply[partial.Page[PublicPurchase]], error) {
 	var page partial.Page[PublicPurchase]
@@ -290,7 +299,7 @@ type OpenDataSettings struct {
 }
 
 // prefixDistrict returns the session's district, and whether one of its posts may set the prefix there.
-func (s *Service) prefixDistrict(ctx context.Context) (district string, may bool, err error) {
+func (s *ContractService) prefixDistrict(ctx context.Context) (district string, may bool, err error) {
 	units, err := s.Access.Units(ctx)
 	for _, seat := range access.From(ctx).Seats("") {
 		if slices.Contains(prefixSetterRoles, seat.Post.Role) {
@@ -301,7 +310,10 @@ func (s *Service) prefixDistrict(ctx context.Context) (district string, may bool
 	return district, false, err
 }
 
-func (s *Service) getOpenDataSettings(ctx context.Context, _ *rest.None) (*rest.Reply[OpenDataSettings], error) {
+func (s *ContractService) getOpenDataSettings(
+	ctx context.Context,
+	_ *rest.None,
+) (*rest.Reply[OpenDataSettings], error) {
 	district, may, err := s.prefixDistrict(ctx)
 	if err != nil {
 		return nil, err
@@ -311,7 +323,7 @@ func (s *Service) getOpenDataSettings(ctx context.Context, _ *rest.None) (*rest.
 }
 
 // setOpenData validates and stores the ocid prefix of the user's district.
-func (s *Service) setOpenData(
+func (s *ContractService) setOpenData(
 	ctx context.Context, in *rest.Body[OpenDataPrefix],
 ) (*rest.Reply[OpenDataSettings], error) {
 	district, _, err := s.prefixDistrict(ctx)

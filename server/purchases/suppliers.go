@@ -21,15 +21,12 @@ import (
 	"gongzhi/server/rest"
 )
 
-// suppliersPath is the root of the pages for suppliers (供应商). They are rendered on the server and need no script.
-const suppliersPath = "/gys"
-
 // Suppliers have a session cookie of their own, so that a supplier is never mistaken for an official or the reverse.
 const (
 	secureSupplierCookie = "__Host-gongzhi-gys"
-	plainSupplierCookie  = "gongzhi-gys"
+	PlainSupplierCookie  = "gongzhi-gys"
 	supplierSessionKey   = "supplier"
-	supplierIdle         = 2 * time.Hour // an offer is not written in half an hour
+	SupplierIdle         = 2 * time.Hour // an offer is not written in half an hour
 )
 
 // supplierPage is the data of the template of a suppliers' page.
@@ -80,9 +77,9 @@ type supplierVisit struct {
 // supplierHandler builds a page. A page that it returns with an error is shown with the error's message.
 type supplierHandler func(ctx context.Context, v supplierVisit) (supplierPage, error)
 
-// supplierPages returns the handler of the suppliers' pages. Responses are not compressed, because they echo what
+// Pages returns the handler of the suppliers' pages. Responses are not compressed, because they echo what
 // the supplier typed.
-func (s *Service) supplierPages() http.Handler {
+func (s *SupplierService) Pages() http.Handler {
 	pages := rest.NewGin(s.Proxies)
 	const get, post = http.MethodGet, http.MethodPost
 	for _, r := range []struct {
@@ -116,26 +113,26 @@ func (s *Service) supplierPages() http.Handler {
 	} {
 		takesFiles := r.method == post &&
 			(r.path == "/unit" || r.path == "/cg/:number/offer" || r.path == "/cg/:number/letter")
-		pages.Handle(r.method, suppliersPath+r.path, s.supplierRoute(r.handle, r.known, takesFiles))
+		pages.Handle(r.method, SuppliersPath+r.path, s.supplierRoute(r.handle, r.known, takesFiles))
 	}
 
-	pages.GET(suppliersPath+"/cg/:number/papers/:file", s.supplierDownload(s.sendTenderAttachment))
-	pages.GET(suppliersPath+"/cg/:number/files/:file", s.supplierDownload(s.sendLetterFile))
-	pages.GET(suppliersPath+"/cg/:number/ws/:kind/:id", s.supplierDownload(s.sendSupplierDocument))
-	pages.GET(suppliersPath+"/cg/:number/notices/:file", s.supplierDownload(s.sendNoticeFile))
+	pages.GET(SuppliersPath+"/cg/:number/papers/:file", s.supplierDownload(s.sendTenderAttachment))
+	pages.GET(SuppliersPath+"/cg/:number/files/:file", s.supplierDownload(s.sendLetterFile))
+	pages.GET(SuppliersPath+"/cg/:number/ws/:kind/:id", s.supplierDownload(s.sendSupplierDocument))
+	pages.GET(SuppliersPath+"/cg/:number/notices/:file", s.supplierDownload(s.sendNoticeFile))
 	missing := func(g *gin.Context) {
 		s.renderSupplierPage(g, supplierPage{},
 			procedure.Errorf(procedure.NotFound, "route.not_found", "未找到该页面，请核对网址。"))
 	}
 	pages.NoRoute(missing)
 	pages.NoMethod(missing)
-	return rest.NoStore(s.Auth.WithSession(secureSupplierCookie, plainSupplierCookie, pages))
+	return rest.NoStore(s.Auth.WithSession(secureSupplierCookie, PlainSupplierCookie, pages))
 }
 
 // supplierRoute adapts a page handler to gin: it loads the session, reads the form and renders the page. If known is
 // true, a visitor must sign in. To bound memory, files are read only if takesFiles and the supplier is signed in. The
 // time limit begins after the upload.
-func (s *Service) supplierRoute(handle supplierHandler, known, takesFiles bool) gin.HandlerFunc {
+func (s *SupplierService) supplierRoute(handle supplierHandler, known, takesFiles bool) gin.HandlerFunc {
 	return func(g *gin.Context) {
 		v := supplierVisit{Context: g}
 		var page supplierPage
@@ -188,7 +185,7 @@ func (s *Service) supplierRoute(handle supplierHandler, known, takesFiles bool) 
 
 // renderSupplierPage renders a suppliers' page, with the message of err if there is one. Otherwise a set
 // page.next redirects.
-func (s *Service) renderSupplierPage(g *gin.Context, page supplierPage, err error) {
+func (s *SupplierService) renderSupplierPage(g *gin.Context, page supplierPage, err error) {
 	status := http.StatusOK
 	if err != nil {
 		m := htmlpage.Explain(g, s.Logger, err)
@@ -211,7 +208,7 @@ func (s *Service) renderSupplierPage(g *gin.Context, page supplierPage, err erro
 
 // supplierDownload returns a handler that runs send with a timeout, and shows its error as a page. send may fail only
 // before responding.
-func (s *Service) supplierDownload(send func(context.Context, *gin.Context) error) gin.HandlerFunc {
+func (s *SupplierService) supplierDownload(send func(context.Context, *gin.Context) error) gin.HandlerFunc {
 	return func(g *gin.Context) {
 		ctx, cancel := context.WithTimeout(g.Request.Context(), rest.ExportTimeout)
 		defer cancel()
@@ -223,9 +220,9 @@ func (s *Service) supplierDownload(send func(context.Context, *gin.Context) erro
 }
 
 // signedInSupplier returns the supplier of the session, or nil.
-func (s *Service) signedInSupplier(ctx context.Context) (*bidding.Supplier, error) {
+func (s *SupplierService) signedInSupplier(ctx context.Context) (*bidding.Supplier, error) {
 	var who bidding.Supplier
-	valid, err := s.Auth.CheckSession(ctx, supplierSessionKey, supplierIdle, func(id string) (_ string, err error) {
+	valid, err := s.Auth.CheckSession(ctx, supplierSessionKey, SupplierIdle, func(id string) (_ string, err error) {
 		var hash string
 		who, hash, err = s.Bidding.Store.SupplierByID(ctx, id)
 		return access.Fingerprint(hash), err
@@ -236,6 +233,6 @@ func (s *Service) signedInSupplier(ctx context.Context) (*bidding.Supplier, erro
 	return &who, nil
 }
 
-func (s *Service) signInSupplier(ctx context.Context, who bidding.Supplier, passwordHash string) error {
+func (s *SupplierService) signInSupplier(ctx context.Context, who bidding.Supplier, passwordHash string) error {
 	return s.Auth.StartSession(ctx, supplierSessionKey, who.ID, access.Fingerprint(passwordHash))
 }

@@ -17,12 +17,12 @@ import (
 	"gongzhi/server/rest"
 )
 
-// maxRegistered is how many suppliers may register from one address within auth.LockFor. The people of one office
+// MaxRegistered is how many suppliers may register from one address within auth.LockFor. The people of one office
 // share an address.
-const maxRegistered = 20
+const MaxRegistered = 20
 
-// maxRegisteredDaily is how many suppliers may register from one address on a calendar day.
-const maxRegisteredDaily = 50
+// MaxRegisteredDaily is how many suppliers may register from one address on a calendar day.
+const MaxRegisteredDaily = 50
 
 func registerPage(form rest.Form) supplierPage {
 	return supplierPage{
@@ -46,9 +46,9 @@ func returnForm(v supplierVisit) rest.Form {
 // redirectBack redirects to the purchase that the form remembers, or to the home page.
 func redirectBack(form rest.Form) supplierPage {
 	if number := form.Line("cg"); number != "" {
-		return supplierPage{next: tenderPath(number)}
+		return supplierPage{next: PublicPath(number)}
 	}
-	return supplierPage{next: suppliersPath}
+	return supplierPage{next: SuppliersPath}
 }
 
 // showEmptyForm returns the handler that shows the page of a form before anything is typed.
@@ -67,7 +67,7 @@ func shownNoticeVersion(form rest.Form) int {
 }
 
 // registerSupplier creates a supplier's account and signs it in. It limits the registrations from one network address.
-func (s *Service) registerSupplier(ctx context.Context, visit supplierVisit) (supplierPage, error) {
+func (s *SupplierService) registerSupplier(ctx context.Context, visit supplierVisit) (supplierPage, error) {
 	page := registerPage(visit.form)
 	if err := s.Auth.MayHaveSession(visit.Request); err != nil {
 		return page, err
@@ -97,8 +97,8 @@ func (s *Service) registerSupplier(ctx context.Context, visit supplierVisit) (su
 	if err != nil {
 		return page, err
 	}
-	allowed, err := s.Auth.Throttle(ctx, "register "+suppliersPath, s.Proxies.Client(visit.Request), auth.LockFor,
-		maxRegistered)
+	allowed, err := s.Auth.Throttle(ctx, "register "+SuppliersPath, s.Proxies.Client(visit.Request), auth.LockFor,
+		MaxRegistered)
 	if err != nil {
 		return page, err
 	}
@@ -108,8 +108,8 @@ func (s *Service) registerSupplier(ctx context.Context, visit supplierVisit) (su
 	}
 
 	today := calendar.DateOf(s.Clock.Engine()).String()
-	allowed, err = s.Auth.Throttle(ctx, "register "+suppliersPath+" "+today, s.Proxies.Client(visit.Request),
-		24*time.Hour, maxRegisteredDaily)
+	allowed, err = s.Auth.Throttle(ctx, "register "+SuppliersPath+" "+today, s.Proxies.Client(visit.Request),
+		24*time.Hour, MaxRegisteredDaily)
 	if err != nil {
 		return page, err
 	}
@@ -133,7 +133,7 @@ var errSupplierLogin = rest.NewProblem(http.StatusUnauthorized, "login.failed",
 	"统一社会信用代码或密码不正确。密码被重设的，原密码已失效，请点击「忘记密码」。连续输错 5 次，15 分钟内将限制登录。")
 
 // supplierLogin checks a supplier's credit code and password, and starts its session.
-func (s *Service) supplierLogin(ctx context.Context, v supplierVisit) (supplierPage, error) {
+func (s *SupplierService) supplierLogin(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page := loginPage(v.form)
 	if err := s.Auth.MayHaveSession(v.Request); err != nil {
 		return page, err
@@ -148,7 +148,7 @@ func (s *Service) supplierLogin(ctx context.Context, v supplierVisit) (supplierP
 		return page, err
 	}
 
-	ok, err := s.Auth.IsPassword(ctx, suppliersPath+" "+code, v.form.Get("password"), hash)
+	ok, err := s.Auth.IsPassword(ctx, SuppliersPath+" "+code, v.form.Get("password"), hash)
 	if err != nil {
 		return page, err
 	}
@@ -159,6 +159,6 @@ func (s *Service) supplierLogin(ctx context.Context, v supplierVisit) (supplierP
 	return redirectBack(v.form), s.signInSupplier(ctx, who, hash)
 }
 
-func (s *Service) supplierLogout(ctx context.Context, _ supplierVisit) (supplierPage, error) {
-	return supplierPage{next: suppliersPath}, auth.SignOut(ctx)
+func (s *SupplierService) supplierLogout(ctx context.Context, _ supplierVisit) (supplierPage, error) {
+	return supplierPage{next: SuppliersPath}, auth.SignOut(ctx)
 }

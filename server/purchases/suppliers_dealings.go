@@ -14,10 +14,10 @@ import (
 // A supplier has one account for all buyers, and its offers are secret until they are opened. This file decides what a
 // buyer, which is a street, may see of that account, so that nothing there tells it who has made a sealed offer.
 
-// dealings says which suppliers one buyer may know of. A buyer deals with a supplier whose offer it has opened, or who
+// Dealings says which suppliers one buyer may know of. A buyer deals with a supplier whose offer it has opened, or who
 // has written to it. Both are the supplier's own acts and already known to the buyer. So an official can neither make
 // up a dealing to look at a supplier, nor learn of a sealed offer from one.
-type dealings struct {
+type Dealings struct {
 	// lastOpened holds the suppliers by id, each with the deadline of its last opened offer. The time is zero if the
 	// supplier has only written.
 	lastOpened map[string]time.Time
@@ -25,14 +25,14 @@ type dealings struct {
 	sealed []time.Time
 }
 
-func (d dealings) dealsWith(supplier string) bool {
+func (d Dealings) dealsWith(supplier string) bool {
 	_, has := d.lastOpened[supplier]
 	return has
 }
 
-// visibleMandate returns the last of a supplier's mandates that the buyer may see, or the zero value. A mandate is the
+// VisibleMandate returns the last of a supplier's mandates that the buyer may see, or the zero value. A mandate is the
 // file that proves that an account may act for its organisation. The mandates are given oldest first.
-func (d dealings) visibleMandate(mandates bidding.Mandates) bidding.Mandate {
+func (d Dealings) VisibleMandate(mandates bidding.Mandates) bidding.Mandate {
 	var visible bidding.Mandate
 	for _, mandate := range mandates {
 		if d.revealsSealedOffer(mandate, visible) {
@@ -46,7 +46,7 @@ func (d dealings) visibleMandate(mandates bidding.Mandates) bidding.Mandate {
 // revealsSealedOffer reports whether a mandate must be withheld until an opening. A mandate that was uploaded during a
 // sealed round suggests an offer in that round. It does not if it replaces a previous one that was rejected during that
 // round, because the supplier could have made an offer without it.
-func (d dealings) revealsSealedOffer(mandate, previous bidding.Mandate) bool {
+func (d Dealings) revealsSealedOffer(mandate, previous bidding.Mandate) bool {
 	if mandate.At.Before(d.lastOpened[mandate.Supplier]) {
 		return false // an offer that is already opened explains the upload
 	}
@@ -73,15 +73,15 @@ func firstRejection(mandate bidding.Mandate) (at time.Time, found bool) {
 }
 
 // addSealedRound adds the last round of a tender, if it awaits its opening.
-func (d *dealings) addSealedRound(tender tenderView) {
+func (d *Dealings) addSealedRound(tender tenderView) {
 	if tender.Running && tender.last.Taking && !tender.last.Opened {
 		d.sealed = append(d.sealed, tender.last.From)
 	}
 }
 
 // dealingsIn returns the dealings that a buyer has with the given suppliers through its tenders.
-func (s *Service) dealingsIn(ctx context.Context, tenders []tenderView, suppliers []string) (dealings, error) {
-	found := dealings{lastOpened: map[string]time.Time{}}
+func (s *SupplierService) dealingsIn(ctx context.Context, tenders []tenderView, suppliers []string) (Dealings, error) {
+	found := Dealings{lastOpened: map[string]time.Time{}}
 	for _, tender := range tenders {
 		found.addSealedRound(tender)
 		if err := s.addLetterWriters(ctx, &found, tender, suppliers); err != nil {
@@ -95,17 +95,26 @@ func (s *Service) dealingsIn(ctx context.Context, tenders []tenderView, supplier
 }
 
 // buyerDealings is dealingsIn for the buyer's own request. A write fails if one of the tenders cannot be read.
-func (s *Service) buyerDealings(ctx context.Context, tenders []tenderView, suppliers []string) (dealings, error) {
+func (s *SupplierService) buyerDealings(
+	ctx context.Context,
+	tenders []tenderView,
+	suppliers []string,
+) (Dealings, error) {
 	for _, tender := range tenders {
 		if err := damage.Skip(ctx, tender.unread); err != nil {
-			return dealings{}, err
+			return Dealings{}, err
 		}
 	}
 	return s.dealingsIn(ctx, tenders, suppliers)
 }
 
 // addLetterWriters adds those of the suppliers who have written to the buyer about a tender.
-func (s *Service) addLetterWriters(ctx context.Context, found *dealings, tender tenderView, suppliers []string) error {
+func (s *SupplierService) addLetterWriters(
+	ctx context.Context,
+	found *Dealings,
+	tender tenderView,
+	suppliers []string,
+) error {
 	letters, err := s.Bidding.Store.Letters(ctx, tender.Number)
 	if err != nil {
 		return err
@@ -121,13 +130,18 @@ func (s *Service) addLetterWriters(ctx context.Context, found *dealings, tender 
 }
 
 // addOpenedBidders adds those of the suppliers who have an offer in an opened round of a tender.
-func (s *Service) addOpenedBidders(ctx context.Context, found *dealings, tender tenderView, suppliers []string) error {
+func (s *SupplierService) addOpenedBidders(
+	ctx context.Context,
+	found *Dealings,
+	tender tenderView,
+	suppliers []string,
+) error {
 	for i, round := range tender.Rounds {
 		if !round.Opened {
 			continue
 		}
 
-		bidders, err := s.Bidding.Bidders(ctx, roundOf(tender.Number, tender.Tender, i+1), suppliers)
+		bidders, err := s.Bidding.Bidders(ctx, RoundOf(tender.Number, tender.Tender, i+1), suppliers)
 		if err != nil {
 			return err
 		}
@@ -140,15 +154,15 @@ func (s *Service) addOpenedBidders(ctx context.Context, found *dealings, tender 
 	return nil
 }
 
-// unitDealings returns the dealings of a street, including those of units merged into it.
-func (s *Service) unitDealings(ctx context.Context, street string, suppliers ...string) (dealings, error) {
+// UnitDealings returns the dealings of a street, including those of units merged into it.
+func (s *SupplierService) UnitDealings(ctx context.Context, street string, suppliers ...string) (Dealings, error) {
 	units, err := s.Access.Units(ctx)
 	if err != nil {
-		return dealings{}, err
+		return Dealings{}, err
 	}
 	tenders, err := s.loadTenders(ctx, nil)
 	if err != nil {
-		return dealings{}, err
+		return Dealings{}, err
 	}
 
 	tenders = slices.DeleteFunc(tenders, func(t tenderView) bool { return !isWithinUnit(units, t.unit, street) })
@@ -157,10 +171,10 @@ func (s *Service) unitDealings(ctx context.Context, street string, suppliers ...
 
 // ownDealings returns the dealings of the streets for which the session buys. A deputy gets only those of the tenders
 // that are handed over to him, but the sealed rounds of the others withhold mandates from him too.
-func (s *Service) ownDealings(ctx context.Context, suppliers ...string) (dealings, error) {
+func (s *SupplierService) ownDealings(ctx context.Context, suppliers ...string) (Dealings, error) {
 	tenders, err := s.loadTenders(ctx, nil)
 	if err != nil {
-		return dealings{}, err
+		return Dealings{}, err
 	}
 
 	who := access.From(ctx)
@@ -178,7 +192,7 @@ func (s *Service) ownDealings(ctx context.Context, suppliers ...string) (dealing
 		if by.For != "" {
 			inCase, err := s.Access.ForCase(ctx, who, tender.Number)
 			if err != nil {
-				return dealings{}, err
+				return Dealings{}, err
 			}
 			if _, buys = findBuyer(inCase, tender); !buys {
 				others = append(others, tender)
@@ -196,9 +210,9 @@ func (s *Service) ownDealings(ctx context.Context, suppliers ...string) (dealing
 	return found, err
 }
 
-// loadDealtSupplier returns a supplier with whom the user's streets have dealings, and its visible mandate. Any other
+// LoadDealtSupplier returns a supplier with whom the user's streets have dealings, and its visible mandate. Any other
 // supplier is not found.
-func (s *Service) loadDealtSupplier(ctx context.Context, id string) (known bidding.Known, err error) {
+func (s *SupplierService) LoadDealtSupplier(ctx context.Context, id string) (known bidding.Known, err error) {
 	own, err := s.ownDealings(ctx, id)
 	if err != nil {
 		return known, err
@@ -212,20 +226,20 @@ func (s *Service) loadDealtSupplier(ctx context.Context, id string) (known biddi
 		return known, err
 	}
 	mandates, err := s.Bidding.Store.Mandates(ctx, id)
-	known.Mandate = own.visibleMandate(mandates)
+	known.Mandate = own.VisibleMandate(mandates)
 	return known, err
 }
 
 // dealingsByStreet returns the dealings of each unit that deals with a supplier, by the unit's code.
-func (s *Service) dealingsByStreet(
+func (s *SupplierService) dealingsByStreet(
 	ctx context.Context, all []tenderView, supplier string,
-) (map[string]dealings, error) {
+) (map[string]Dealings, error) {
 	byUnit := map[string][]tenderView{}
 	for _, tender := range all {
 		byUnit[tender.unit] = append(byUnit[tender.unit], tender)
 	}
 
-	streets := map[string]dealings{}
+	streets := map[string]Dealings{}
 	for unit, tenders := range byUnit {
 		found, err := s.dealingsIn(ctx, tenders, []string{supplier})
 		if err != nil {

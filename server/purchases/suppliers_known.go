@@ -61,7 +61,7 @@ func viewKnownSupplier(k bidding.Known) KnownSupplier {
 
 // listSuppliers lists the suppliers with whom the session deals: first those whose mandate awaits review,
 // then by credit code.
-func (s *Service) listSuppliers(ctx context.Context, _ *rest.None) (*rest.Reply[[]KnownSupplier], error) {
+func (s *SupplierService) listSuppliers(ctx context.Context, _ *rest.None) (*rest.Reply[[]KnownSupplier], error) {
 	all, err := s.Bidding.Store.Suppliers(ctx)
 	if err != nil {
 		return nil, err
@@ -82,7 +82,7 @@ func (s *Service) listSuppliers(ctx context.Context, _ *rest.None) (*rest.Reply[
 		if err != nil {
 			return nil, err
 		}
-		k.Mandate = d.visibleMandate(mandates)
+		k.Mandate = d.VisibleMandate(mandates)
 		list = append(list, viewKnownSupplier(k))
 	}
 
@@ -117,8 +117,8 @@ type MandateVerdict struct {
 
 // reviewMandate stores the user's verdict on a supplier's mandate. It refuses if the supplier has
 // replaced that mandate.
-func (s *Service) reviewMandate(ctx context.Context, in *verdictInput) (*rest.Reply[KnownSupplier], error) {
-	k, err := s.loadDealtSupplier(ctx, in.ID)
+func (s *SupplierService) reviewMandate(ctx context.Context, in *verdictInput) (*rest.Reply[KnownSupplier], error) {
+	k, err := s.LoadDealtSupplier(ctx, in.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -137,8 +137,8 @@ func (s *Service) reviewMandate(ctx context.Context, in *verdictInput) (*rest.Re
 	return rest.Answer(viewKnownSupplier(bidding.Known{Supplier: k.Supplier, Mandate: m})), err
 }
 
-func (s *Service) downloadMandate(ctx context.Context, in *mandateInput) (*rest.Stream, error) {
-	k, err := s.loadDealtSupplier(ctx, in.ID)
+func (s *SupplierService) downloadMandate(ctx context.Context, in *mandateInput) (*rest.Stream, error) {
+	k, err := s.LoadDealtSupplier(ctx, in.ID)
 	if err != nil {
 		return nil, err
 	}

@@ -8,14 +8,12 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
-	"gongzhi/internal/cases"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/purchases"
 	"gongzhi/internal/purchases/bidding"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
-	"gongzhi/server/rest"
 )
 
 // A letter is a question or a formal challenge (质疑) that a supplier sends to the buyer about a purchase. This file
@@ -37,20 +35,12 @@ type ownLetter struct {
 	closed           bool
 }
 
-// letterCaseNumber returns the number of the case that was filed for a letter, or "".
-func (s *Service) letterCaseNumber(ctx context.Context, l bidding.Letter) (string, error) {
-	c, err := s.Reader.Command(ctx, l.Key())
-	if procedure.AsError(err) != nil {
-		return "", nil
-	}
-	if c.State == record.CommandRefused {
-		return "", err
-	}
-	return c.Case, err
-}
-
 // ownLetters returns the letters that a supplier has written about a purchase.
-func (s *Service) ownLetters(ctx context.Context, number string, who *bidding.Supplier) (own []ownLetter, err error) {
+func (s *SupplierService) ownLetters(
+	ctx context.Context,
+	number string,
+	who *bidding.Supplier,
+) (own []ownLetter, err error) {
 	if who == nil {
 		return nil, nil
 	}
@@ -64,11 +54,11 @@ func (s *Service) ownLetters(ctx context.Context, number string, who *bidding.Su
 		v := ownLetter{
 			Title:  l.About.Title(),
 			Points: l.Points,
-			At:     preciseTime(l.At),
+			At:     PreciseTime(l.At),
 			State:  "采购单位尚未登记。",
 			at:     l.At,
 			id:     l.ID,
-			Path:   tenderPath(number),
+			Path:   PublicPath(number),
 		}
 		if v.Files, err = s.letterAttachments(ctx, l); err != nil {
 			return nil, err
@@ -81,7 +71,7 @@ func (s *Service) ownLetters(ctx context.Context, number string, who *bidding.Su
 			}
 			v.showObjection(t, l)
 		}
-		as, err := s.letterCaseNumber(ctx, l)
+		as, err := s.Tenders.LetterCaseNumber(ctx, l)
 		if err != nil {
 			return nil, err
 		}
@@ -100,7 +90,7 @@ func (s *Service) ownLetters(ctx context.Context, number string, who *bidding.Su
 
 // addLetterProgress sets v.State from the case with that number, which was filed for the letter. If it is closed,
 // it adds the answer.
-func (s *Service) addLetterProgress(ctx context.Context, number string, v *ownLetter) error {
+func (s *SupplierService) addLetterProgress(ctx context.Context, number string, v *ownLetter) error {
 	v.State = "已登记，编号 " + number + "，正在办理。"
 	desk, err := s.Reader.CaseDesk(ctx, access.Everything, number)
 	if procedure.AsError(err) != nil { // it has not started yet
@@ -115,7 +105,7 @@ func (s *Service) addLetterProgress(ctx context.Context, number string, v *ownLe
 
 // sendLetter validates and stores a supplier's letter, notifies the buyer, and starts the letter's own case unless it
 // is about a call for projects.
-func (s *Service) sendLetter(ctx context.Context, v supplierVisit) (supplierPage, error) {
+func (s *SupplierService) sendLetter(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page, err := s.loadTenderPage(ctx, v)
 	if err = cmp.Or(err, v.unread); err != nil {
 		return page, err
@@ -133,7 +123,7 @@ func (s *Service) sendLetter(ctx context.Context, v supplierVisit) (supplierPage
 		return page, err
 	}
 
-	enclosed := slicex.Map(files, func(f enclosure) bidding.File { return f.File })
+	enclosed := slicex.Map(files, func(f Enclosure) bidding.File { return f.File })
 	l, err := bidding.Letter{
 		Case:     page.Tender.Number,
 		Supplier: *v.who,
@@ -162,7 +152,7 @@ func (s *Service) sendLetter(ctx context.Context, v supplierVisit) (supplierPage
 	}
 
 	// the letter is kept: it stops the signing, and the buyer can register it
-	if err := s.startLetterCase(ctx, l.Case, l.ID, files); err != nil {
+	if err := s.Tenders.StartLetterCase(ctx, l.Case, l.ID, files); err != nil {
 		s.Logger.WarnContext(ctx, "case of a letter is not confirmed yet", "case", l.Case, "error", err)
 		if kept, err := s.letterAttachments(ctx, l); err != nil || len(kept) < len(files) {
 			return page, procedure.Errorf(procedure.Conflict, bidding.CodeLetter,
@@ -180,154 +170,4 @@ func (s *Service) sendLetter(ctx context.Context, v supplierVisit) (supplierPage
 		TaskTitle: l.About.Title(),
 		To:        procedure.Holder{Unit: page.Tender.unit, Role: procedure.StreetOffice},
 	}})
-}
-
-// SupplierLetter is a letter of a supplier about a purchase.
-type SupplierLetter struct {
-	ID        string    `json:"id"`
-	Title     string    `json:"title" doc:"询问, or what is challenged"`
-	Question  bool      `json:"question" doc:"whether the letter is only a question, and challenges nothing"`
-	Supplier  string    `json:"supplier"`
-	Contact   string    `json:"contact"`
-	Phone     string    `json:"phone"`
-	Points    string    `json:"points"`
-	At        time.Time `json:"at"`
-	Case      string    `json:"case,omitempty" doc:"the number of the case as which the letter is registered"`
-	May       bool      `json:"may,omitempty" doc:"the session registers it"`
-	Notes     []string  `json:"notes,omitempty" doc:"the objections to the letter while it is open: it is late, or its sender did not bid"`
-	Here      bool      `json:"here,omitempty" doc:"whether the letter is answered in this case, and no other case is made of it"`
-	Objection bool      `json:"objection,omitempty" doc:"whether the letter came during a public display, so that the stage which handles the objections answers it"`
-	Handled   bool      `json:"handled,omitempty" doc:"whether the stage that handles objections has decided on the letter"`
-	Round     int       `json:"round" doc:"the round of the purchase in which the letter came, from 1"`
-}
-
-// loadReadableLetters returns a purchase's letters and its case, or no letters if the user may not read them. may
-// reports whether the user may also register them; the agency and the examiners of the case only read.
-func (s *Service) loadReadableLetters(
-	ctx context.Context, number string,
-) (all []bidding.Letter, c record.Case, may bool, err error) {
-	if c, err = s.Access.VisibleCase(ctx, number); err != nil {
-		return nil, c, false, err
-	}
-
-	units, err := s.Access.Units(ctx)
-	if err != nil {
-		return nil, c, false, err
-	}
-
-	_, may = access.FindVoteActor(access.From(ctx).Seats(c.Kind), access.Buyers, c.Unit, units)
-	if !may && !cases.IsExaminer(ctx) {
-		if _, conducts, err := s.tenderActor(ctx, c); err != nil || !conducts {
-			return nil, c, false, err
-		}
-	}
-
-	all, err = s.Bidding.Store.Letters(ctx, number)
-	return all, c, may, err
-}
-
-// listCaseLetters returns the suppliers' letters about a purchase, or none if the user may not read them.
-func (s *Service) listCaseLetters(ctx context.Context, in *rest.CasePath) (*rest.Reply[[]SupplierLetter], error) {
-	all, c, may, err := s.loadReadableLetters(ctx, in.Number)
-	list := []SupplierLetter{}
-	if err != nil || len(all) == 0 {
-		return rest.Answer(list), err
-	}
-
-	t, _, err := s.loadTender(ctx, c)
-	if err != nil {
-		return nil, err
-	}
-
-	for _, l := range all {
-		v := SupplierLetter{
-			ID:       l.ID,
-			Title:    l.About.Title(),
-			Question: l.About == purchases.AboutQuestion,
-			Supplier: l.Supplier.Name,
-			Contact:  l.Supplier.Contact,
-			Phone:    l.Supplier.Phone,
-			Points:   l.Points,
-			At:       l.At,
-			May:      may,
-			Here:     l.About == purchases.AboutCall,
-			Round:    roundAt(t, l.At),
-		}
-		if round := t.Objections.Of(l.At); round != nil {
-			v.Objection, v.Handled = true, round.IsHandled()
-		}
-		if v.Case, err = s.letterCaseNumber(ctx, l); err != nil {
-			return nil, err
-		}
-
-		if v.Notes, err = s.letterNotes(ctx, l, c, v.Case); err != nil {
-			return nil, err
-		}
-		list = append(list, v)
-	}
-
-	return rest.Answer(list), err
-}
-
-type letterInput struct {
-	rest.CasePath
-	Letter string    `path:"letter" maxLength:"64"`
-	Body   *struct{} // it takes no field
-}
-
-// registerLetter starts the case of a supplier's letter, filing it first if needed, and returns it. For a timely 质疑
-// it also accepts the open registration task. It refuses an untimely 质疑, which is closed by its own task, and any
-// user but the buyer.
-func (s *Service) registerLetter(ctx context.Context, in *letterInput) (*cases.FilingResult, error) {
-	all, c, may, err := s.loadReadableLetters(ctx, in.Number)
-	if err != nil {
-		return nil, err
-	}
-	if !may {
-		return nil, procedure.Errorf(procedure.Forbidden, "letter.forbidden", "来函由采购单位的街道社区办登记。")
-	}
-
-	i := slices.IndexFunc(all, func(l bidding.Letter) bool { return l.ID == in.Letter })
-	missing := procedure.Errorf(procedure.NotFound, bidding.CodeNoLetter, "未找到该来函。")
-	if i < 0 {
-		return nil, missing
-	}
-
-	f, err := s.letterApplication(ctx, all[i], c)
-	if err != nil {
-		return nil, err
-	}
-	if f == nil {
-		return nil, missing
-	}
-
-	filed, err := s.fileLetter(ctx, all[i], *f, nil)
-	if err != nil {
-		return nil, err
-	}
-	reply, err := s.Cases.StartStored(ctx, filed, "")
-	if err != nil || reply.Case == nil {
-		return reply, err
-	}
-
-	desk, err := s.Reader.CaseDesk(ctx, access.Everything, filed.Case)
-	if err != nil {
-		return nil, err
-	}
-
-	at := slices.IndexFunc(desk.Tasks, func(t record.Task) bool {
-		return t.Stage == purchases.LetterReceipt && t.State == record.TaskOpen
-	})
-	if at >= 0 {
-		accept := cases.TaskAction{Action: procedure.ActAnswer, Answer: procedure.Accept}
-		if _, err := s.Cases.ActOnTask(ctx, rest.CallOf(ctx), desk.Tasks[at].ID, accept); err != nil {
-			return nil, err
-		}
-		return s.Cases.StartStored(ctx, filed, "")
-	}
-
-	if slices.ContainsFunc(desk.Tasks, func(t record.Task) bool { return t.Stage == purchases.LetterDismissal }) {
-		return nil, s.refuseUntimely(ctx, *f, filed.Case)
-	}
-	return reply, nil
 }

@@ -2,10 +2,8 @@ package purchases
 
 import (
 	"context"
-	"crypto/rand"
 	"crypto/sha256"
 	"encoding/hex"
-	"fmt"
 	"net/http"
 	"slices"
 	"strconv"
@@ -19,15 +17,9 @@ import (
 	"gongzhi/server/rest"
 )
 
-// enclosure is a file that comes with a letter.
-type enclosure struct {
-	bidding.File
-	content []byte
-}
-
 // checkEnclosures validates a letter's files and returns them with digests. It refuses any file in a call for projects,
 // and files that exceed the quota together with those of the supplier's earlier letters.
-func checkEnclosures(page supplierPage, sent []rest.FormFile, earlier []ownLetter) ([]enclosure, error) {
+func checkEnclosures(page supplierPage, sent []rest.FormFile, earlier []ownLetter) ([]Enclosure, error) {
 	if len(sent) == 0 {
 		return nil, nil
 	}
@@ -36,11 +28,11 @@ func checkEnclosures(page supplierPage, sent []rest.FormFile, earlier []ownLette
 	}
 
 	files, err := checkUploadedFiles(sent)
-	all, size := make([]enclosure, len(files)), int64(0)
+	all, size := make([]Enclosure, len(files)), int64(0)
 	for i, f := range files {
 		sum := sha256.Sum256(sent[i].Content)
 		f.SHA256, f.Size = hex.EncodeToString(sum[:]), len(sent[i].Content)
-		all[i], size = enclosure{f, sent[i].Content}, size+int64(f.Size)
+		all[i], size = Enclosure{f, sent[i].Content}, size+int64(f.Size)
 	}
 
 	for _, l := range earlier {
@@ -58,43 +50,8 @@ func checkEnclosures(page supplierPage, sent []rest.FormFile, earlier []ownLette
 	return all, err
 }
 
-// storeEnclosures stores the files of a letter as attachments of its sender.
-func (s *Service) storeEnclosures(
-	ctx context.Context, files []enclosure, by procedure.Actor,
-) (ids []string, err error) {
-	for _, f := range files {
-		a := record.Attachment{
-			ID:     rand.Text(),
-			Name:   f.Name,
-			Type:   f.Type,
-			Size:   int64(f.Size),
-			SHA256: f.SHA256,
-			By:     by.User,
-			ByName: by.Name,
-			Unit:   by.Unit,
-			At:     s.Clock.Now(),
-		}
-		if err := s.Cases.Blobs.Put(ctx, a.SHA256, f.content); err != nil {
-			return nil, fmt.Errorf("keep a file of a letter: %w", err)
-		}
-		if err := s.Cases.Files.SaveAttachment(ctx, a); err != nil {
-			return nil, err
-		}
-
-		ids = append(ids, a.ID)
-	}
-	return ids, nil
-}
-
-func (s *Service) loadAttachments(ctx context.Context, ids []string) ([]record.Attachment, error) {
-	if len(ids) == 0 {
-		return nil, nil
-	}
-	return s.Reader.Attachments(ctx, ids)
-}
-
 // letterAttachments returns the attachments of a letter, or none if it has not been filed as a case.
-func (s *Service) letterAttachments(ctx context.Context, l bidding.Letter) ([]record.Attachment, error) {
+func (s *SupplierService) letterAttachments(ctx context.Context, l bidding.Letter) ([]record.Attachment, error) {
 	filed, err := s.Reader.Command(ctx, l.Key())
 	if procedure.AsError(err) != nil {
 		return nil, nil
@@ -102,12 +59,12 @@ func (s *Service) letterAttachments(ctx context.Context, l bidding.Letter) ([]re
 	if err != nil {
 		return nil, err
 	}
-	return s.loadAttachments(ctx, filed.Files)
+	return s.Tenders.LoadAttachments(ctx, filed.Files)
 }
 
 // addAnswer adds the answer that closed the case of a letter, with its files. The advice of added signers
 // is not part of it.
-func (s *Service) addAnswer(ctx context.Context, desk record.Desk, v *ownLetter) error {
+func (s *SupplierService) addAnswer(ctx context.Context, desk record.Desk, v *ownLetter) error {
 	h, err := procedure.ReadState(ctx, s.Reader, desk.Case.Number, purchases.FoldHistory)
 	if err != nil {
 		return err
@@ -122,8 +79,8 @@ func (s *Service) addAnswer(ctx context.Context, desk record.Desk, v *ownLetter)
 		if slices.ContainsFunc(desk.Tasks, func(t record.Task) bool {
 			return t.ID == a.Task && t.Added == "" && t.Answer == a.Answer
 		}) {
-			v.Answer, v.Answered = a.Note, preciseTime(a.At)
-			v.AnswerFiles, err = s.loadAttachments(ctx, a.Files)
+			v.Answer, v.Answered = a.Note, PreciseTime(a.At)
+			v.AnswerFiles, err = s.Tenders.LoadAttachments(ctx, a.Files)
 			return err
 		}
 	}
@@ -132,7 +89,7 @@ func (s *Service) addAnswer(ctx context.Context, desk record.Desk, v *ownLetter)
 }
 
 // sendLetterFile sends a supplier a file of one of its letters, or of the answer to one.
-func (s *Service) sendLetterFile(ctx context.Context, g *gin.Context) error {
+func (s *SupplierService) sendLetterFile(ctx context.Context, g *gin.Context) error {
 	who, err := s.signedInSupplier(ctx)
 	if err != nil {
 		return err
@@ -156,7 +113,7 @@ func (s *Service) sendLetterFile(ctx context.Context, g *gin.Context) error {
 	return s.sendAttachment(ctx, g, files[i])
 }
 
-func (s *Service) sendAttachment(ctx context.Context, g *gin.Context, a record.Attachment) error {
+func (s *SupplierService) sendAttachment(ctx context.Context, g *gin.Context, a record.Attachment) error {
 	content, err := s.Cases.Blobs.Open(ctx, a.SHA256)
 	if err != nil {
 		return err

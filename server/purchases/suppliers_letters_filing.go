@@ -2,7 +2,9 @@ package purchases
 
 import (
 	"context"
+	"crypto/rand"
 	"encoding/json"
+	"fmt"
 	"slices"
 
 	"gongzhi/internal/access"
@@ -28,7 +30,11 @@ type letterFiling struct {
 
 // letterApplication builds the application that files a letter as a case of its own. about is the purchase's case; the
 // result is nil if its procedure answers letters itself.
-func (s *Service) letterApplication(ctx context.Context, l bidding.Letter, about record.Case) (*letterFiling, error) {
+func (s *TenderService) letterApplication(
+	ctx context.Context,
+	l bidding.Letter,
+	about record.Case,
+) (*letterFiling, error) {
 	registration := s.Hooks[about.Kind].Registration
 	if registration == nil {
 		return nil, nil
@@ -51,8 +57,8 @@ func (s *Service) letterApplication(ctx context.Context, l bidding.Letter, about
 
 // fileLetter stores the command that files a letter as a case, with its attachments, or returns the one stored earlier.
 // It validates nothing: a late letter needs an answer too.
-func (s *Service) fileLetter(
-	ctx context.Context, l bidding.Letter, f letterFiling, files []enclosure,
+func (s *TenderService) fileLetter(
+	ctx context.Context, l bidding.Letter, f letterFiling, files []Enclosure,
 ) (record.Command, error) {
 	stored, err := s.Reader.Command(ctx, l.Key())
 	if procedure.AsError(err) == nil {
@@ -78,9 +84,9 @@ func (s *Service) fileLetter(
 	return *filed, nil
 }
 
-// startLetterCase files and starts the case of the stored letter id about purchase number, unless such
+// StartLetterCase files and starts the case of the stored letter id about purchase number, unless such
 // letters get no case.
-func (s *Service) startLetterCase(ctx context.Context, number, id string, files []enclosure) error {
+func (s *TenderService) StartLetterCase(ctx context.Context, number, id string, files []Enclosure) error {
 	about, err := s.Reader.Case(ctx, access.Everything, number)
 	if err != nil {
 		return err
@@ -107,7 +113,7 @@ func (s *Service) startLetterCase(ctx context.Context, number, id string, files 
 
 // letterNotes returns the intake's findings on an unanswered 质疑 about an open purchase. registered is the 质疑's own
 // case number, or "".
-func (s *Service) letterNotes(
+func (s *TenderService) letterNotes(
 	ctx context.Context, l bidding.Letter, about record.Case, registered string,
 ) (notes []string, err error) {
 	if l.About == purchases.AboutQuestion || !about.State.Open() {
@@ -131,7 +137,7 @@ func (s *Service) letterNotes(
 
 // refuseUntimely returns the error for a 质疑 that came outside its period. number is the 质疑's own case, in which the
 // buyer must reply.
-func (s *Service) refuseUntimely(ctx context.Context, f letterFiling, number string) error {
+func (s *TenderService) refuseUntimely(ctx context.Context, f letterFiling, number string) error {
 	check, err := f.intake.Check(ctx, f.form, f.who, s.Clock.Now())
 	if err != nil {
 		return err
@@ -149,4 +155,38 @@ func (s *Service) refuseUntimely(ctx context.Context, f letterFiling, number str
 	}
 
 	return p
+}
+
+// Enclosure is a file that comes with a letter.
+type Enclosure struct {
+	bidding.File
+	Content []byte
+}
+
+// storeEnclosures stores the files of a letter as attachments of its sender.
+func (s *TenderService) storeEnclosures(
+	ctx context.Context, files []Enclosure, by procedure.Actor,
+) (ids []string, err error) {
+	for _, f := range files {
+		a := record.Attachment{
+			ID:     rand.Text(),
+			Name:   f.Name,
+			Type:   f.Type,
+			Size:   int64(f.Size),
+			SHA256: f.SHA256,
+			By:     by.User,
+			ByName: by.Name,
+			Unit:   by.Unit,
+			At:     s.Clock.Now(),
+		}
+		if err := s.Cases.Blobs.Put(ctx, a.SHA256, f.Content); err != nil {
+			return nil, fmt.Errorf("keep a file of a letter: %w", err)
+		}
+		if err := s.Cases.Files.SaveAttachment(ctx, a); err != nil {
+			return nil, err
+		}
+
+		ids = append(ids, a.ID)
+	}
+	return ids, nil
 }

@@ -26,13 +26,13 @@ type mandateView struct {
 func viewMandate(m bidding.Mandate) *mandateView {
 	v := &mandateView{Trust: m.Trust(), File: m.Name, Why: m.Last().Why}
 	if m.ID != "" {
-		v.At = preciseTime(m.At)
+		v.At = PreciseTime(m.At)
 	}
 	return v
 }
 
 // mandatePage returns the page with a supplier's mandate and password resets, and all its mandates.
-func (s *Service) mandatePage(ctx context.Context, v supplierVisit) (supplierPage, bidding.Mandates, error) {
+func (s *SupplierService) mandatePage(ctx context.Context, v supplierVisit) (supplierPage, bidding.Mandates, error) {
 	all, err := s.Bidding.Store.Mandates(ctx, v.who.ID)
 	form := v.form
 	if form.Values == nil {
@@ -46,7 +46,7 @@ func (s *Service) mandatePage(ctx context.Context, v supplierVisit) (supplierPag
 	return page, all, err
 }
 
-func (s *Service) showMandate(ctx context.Context, v supplierVisit) (supplierPage, error) {
+func (s *SupplierService) showMandate(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page, all, err := s.mandatePage(ctx, v)
 	if v.Query("done") != "" && len(all) > 0 {
 		page.Done = "授权委托书已上传。"
@@ -56,7 +56,7 @@ func (s *Service) showMandate(ctx context.Context, v supplierVisit) (supplierPag
 
 // uploadMandate stores a letter of authorisation with the organisation's stamp, and notifies the streets that may
 // review it. Nothing records from which purchase the supplier comes.
-func (s *Service) uploadMandate(ctx context.Context, v supplierVisit) (supplierPage, error) {
+func (s *SupplierService) uploadMandate(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page, earlier, err := s.mandatePage(ctx, v)
 	if err = cmp.Or(err, v.unread); err != nil {
 		return page, err
@@ -103,7 +103,7 @@ func (s *Service) uploadMandate(ctx context.Context, v supplierVisit) (supplierP
 	}
 	t, err := s.findTender(ctx, v.form.Line("cg"))
 	if procedure.AsError(err) != nil {
-		return supplierPage{next: suppliersPath + "/unit?done=sent"}, nil
+		return supplierPage{next: SuppliersPath + "/unit?done=sent"}, nil
 	}
 
 	return supplierPage{next: t.Path}, err
@@ -111,7 +111,7 @@ func (s *Service) uploadMandate(ctx context.Context, v supplierVisit) (supplierP
 
 // notifyOfMandate tells the streets that may see a supplier's last mandate that it awaits review, without naming a
 // purchase. The deduplication key is the first mandate since the last review, so a street gets the message once.
-func (s *Service) notifyOfMandate(ctx context.Context, all bidding.Mandates) error {
+func (s *SupplierService) notifyOfMandate(ctx context.Context, all bidding.Mandates) error {
 	first := len(all)
 	for first > 0 && all[first-1].Trust() == bidding.Waiting {
 		first--
@@ -133,7 +133,7 @@ func (s *Service) notifyOfMandate(ctx context.Context, all bidding.Mandates) err
 
 	var list []notify.Message
 	for unit, d := range streets {
-		if d.visibleMandate(all).ID == last.ID {
+		if d.VisibleMandate(all).ID == last.ID {
 			list = append(list, notify.Message{
 				Source:    "mandate." + all[first].ID,
 				Kind:      notify.Mandate,

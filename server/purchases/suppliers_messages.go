@@ -54,6 +54,9 @@ const (
 	answeredText    = "的来函已有答复。"
 )
 
+// ModuleName names the module of purchases. A message to a supplier carries it, so that this module sends it.
+const ModuleName = "purchases"
+
 // notifyProgress says from when the next run of NotifySuppliers reads events.
 type notifyProgress struct {
 	since  time.Time
@@ -63,7 +66,7 @@ type notifyProgress struct {
 // NotifySuppliers queues a mail or an SMS for each supplier whom an event since its last run concerns. A message only
 // points to the suppliers' pages. A purchase that fails is named in the error, and is alone in being read again from
 // where it was. It does nothing if neither channel is configured.
-func (s *Service) NotifySuppliers(ctx context.Context) error {
+func (s *SupplierService) NotifySuppliers(ctx context.Context) error {
 	if s.describeCodeChannels() == "" {
 		return nil
 	}
@@ -98,8 +101,8 @@ func (s *Service) NotifySuppliers(ctx context.Context) error {
 }
 
 // notifyOfEventsSince calls notifyOfEvent for the recent events of a purchase, if it has invited suppliers.
-func (s *Service) notifyOfEventsSince(ctx context.Context, c record.Case, since time.Time) error {
-	tender, invites, err := s.loadTender(ctx, c)
+func (s *SupplierService) notifyOfEventsSince(ctx context.Context, c record.Case, since time.Time) error {
+	tender, invites, err := s.Tenders.LoadTender(ctx, c)
 	if err != nil || !invites {
 		return err
 	}
@@ -115,7 +118,7 @@ func (s *Service) notifyOfEventsSince(ctx context.Context, c record.Case, since 
 }
 
 // notifyOfEvent queues a message for each supplier whom an event of a tender concerns.
-func (s *Service) notifyOfEvent(ctx context.Context, t tenderView, e procedure.Event) error {
+func (s *SupplierService) notifyOfEvent(ctx context.Context, t tenderView, e procedure.Event) error {
 	_, _, to, err := s.composeMessage(ctx, t, e)
 	if err != nil || len(to) == 0 {
 		return err
@@ -141,7 +144,7 @@ func (s *Service) notifyOfEvent(ctx context.Context, t tenderView, e procedure.E
 // notifyOfReset queues the message that officials have requested or confirmed a new password. It also queues one for a
 // credit code without an account, because the time taken must not reveal whether there is one. The reset is already
 // stored, so a failure is only logged.
-func (s *Service) notifyOfReset(ctx context.Context, r bidding.Recovery) {
+func (s *SupplierService) notifyOfReset(ctx context.Context, r bidding.Recovery) {
 	who, err := s.findSupplier(ctx, r.Code)
 	if err == nil {
 		err = s.queueMessage(ctx, who, messageRef{Reset: r.ID, Code: r.Code, Confirmed: r.Confirmed})
@@ -152,7 +155,7 @@ func (s *Service) notifyOfReset(ctx context.Context, r bidding.Recovery) {
 }
 
 // queueMessage queues the mail or SMS to a supplier that ref identifies, unless the outbox already has it.
-func (s *Service) queueMessage(ctx context.Context, who bidding.Supplier, ref messageRef) error {
+func (s *SupplierService) queueMessage(ctx context.Context, who bidding.Supplier, ref messageRef) error {
 	encoded, err := json.Marshal(ref)
 	if err != nil {
 		return err
@@ -162,12 +165,12 @@ func (s *Service) queueMessage(ctx context.Context, who bidding.Supplier, ref me
 		Source:   fmt.Sprintf("supplier.%s%s.%t", ref.Alias, ref.Reset, ref.Confirmed),
 		Kind:     notify.ToExternal,
 		At:       s.Clock.Now(),
-		External: &notify.External{Module: moduleName, Channel: way, Ref: encoded},
+		External: &notify.External{Module: ModuleName, Channel: way, Ref: encoded},
 	}})
 }
 
-// sendMessage composes and sends a queued mail or SMS to a supplier, about an event or a password reset.
-func (s *Service) sendMessage(ctx context.Context, p notify.Parcel) error {
+// SendMessage composes and sends a queued mail or SMS to a supplier, about an event or a password reset.
+func (s *SupplierService) SendMessage(ctx context.Context, p notify.Parcel) error {
 	// The server chose the channel when it queued the message. If this worker lacks the settings for that channel, the
 	// attempt fails and is retried, so that the health page shows the message.
 	if !s.canSendOver(p.External.Channel) {
@@ -185,7 +188,7 @@ func (s *Service) sendMessage(ctx context.Context, p notify.Parcel) error {
 
 // sendEventMessage sends a supplier the message about an event. It returns errOutdated if the event no
 // longer concerns it.
-func (s *Service) sendEventMessage(ctx context.Context, id string, ref messageRef) error {
+func (s *SupplierService) sendEventMessage(ctx context.Context, id string, ref messageRef) error {
 	t, err := s.findTender(ctx, ref.Case)
 	if err != nil {
 		return err
@@ -207,7 +210,7 @@ func (s *Service) sendEventMessage(ctx context.Context, id string, ref messageRe
 
 	for _, who := range to {
 		if key.MessageAlias(ref.Seq, who.ID) == ref.Alias {
-			return s.sendToSupplier(ctx, id, who, tenderPath(t.Number), subject,
+			return s.sendToSupplier(ctx, id, who, PublicPath(t.Number), subject,
 				"“"+t.Title+"”（"+t.Number+"）"+text+"请登录供应商网页查看。")
 		}
 	}
@@ -216,7 +219,7 @@ func (s *Service) sendEventMessage(ctx context.Context, id string, ref messageRe
 }
 
 // sendResetMessage notifies a supplier that officials have requested or confirmed a reset of its password.
-func (s *Service) sendResetMessage(ctx context.Context, id string, ref messageRef) error {
+func (s *SupplierService) sendResetMessage(ctx context.Context, id string, ref messageRef) error {
 	all, err := s.Bidding.Store.Recoveries(ctx, ref.Code)
 	i := slices.IndexFunc(all, func(r bidding.Recovery) bool { return r.ID == ref.Reset })
 	if err != nil || i < 0 {
@@ -233,12 +236,12 @@ func (s *Service) sendResetMessage(ctx context.Context, id string, ref messageRe
 	if ref.Confirmed {
 		subject, text = "贵单位的密码已重设", describeReset(r)+"。原密码已失效。"
 	}
-	return s.sendToSupplier(ctx, id, who, suppliersPath, subject,
+	return s.sendToSupplier(ctx, id, who, SuppliersPath, subject,
 		text+"如非贵单位申请，请在供应商网页点击「忘记密码」重新设置，核对递交的文件，并向区督查部门反映。")
 }
 
 // composeMessage returns the message to suppliers about an event, and its recipients. Most events have no recipient.
-func (s *Service) composeMessage(
+func (s *SupplierService) composeMessage(
 	ctx context.Context, t tenderView, e procedure.Event,
 ) (subject, text string, to []bidding.Supplier, err error) {
 	var p struct {
@@ -284,10 +287,10 @@ func (s *Service) composeMessage(
 }
 
 // awaitedFinals returns the deadline of the running round of final prices, and the suppliers invited to it.
-func (s *Service) awaitedFinals(
+func (s *SupplierService) awaitedFinals(
 	ctx context.Context, t tenderView,
 ) (until time.Time, invited []bidding.Supplier, err error) {
-	finals, err := s.finalRounds(ctx, t.Number, t.Tender, len(t.Rounds))
+	finals, err := s.Tenders.FinalRounds(ctx, t.Number, t.Tender, len(t.Rounds))
 	if len(finals) == 0 || finals[len(finals)-1].Closed {
 		return until, nil, err
 	}
@@ -296,14 +299,14 @@ func (s *Service) awaitedFinals(
 }
 
 // participants returns the suppliers who have an offer in the last round of a tender, or have written about it.
-func (s *Service) participants(ctx context.Context, t tenderView) ([]bidding.Supplier, error) {
+func (s *SupplierService) participants(ctx context.Context, t tenderView) ([]bidding.Supplier, error) {
 	known, err := s.Bidding.Store.Suppliers(ctx)
 	if err != nil {
 		return nil, err
 	}
 
 	ids := slicex.Map(known, func(k bidding.Known) string { return k.ID })
-	if ids, err = s.Bidding.Bidders(ctx, roundOf(t.Number, t.Tender, len(t.Rounds)), ids); err != nil {
+	if ids, err = s.Bidding.Bidders(ctx, RoundOf(t.Number, t.Tender, len(t.Rounds)), ids); err != nil {
 		return nil, err
 	}
 	letters, err := s.Bidding.Store.Letters(ctx, t.Number)
@@ -319,10 +322,10 @@ func (s *Service) participants(ctx context.Context, t tenderView) ([]bidding.Sup
 
 // senderOf returns the sender of the letter about purchase that was filed as a case; registered is that case's number.
 // It may return none.
-func (s *Service) senderOf(ctx context.Context, purchase, registered string) ([]bidding.Supplier, error) {
+func (s *SupplierService) senderOf(ctx context.Context, purchase, registered string) ([]bidding.Supplier, error) {
 	letters, err := s.Bidding.Store.Letters(ctx, purchase)
 	for _, l := range letters {
-		if as, err := s.letterCaseNumber(ctx, l); err != nil {
+		if as, err := s.Tenders.LetterCaseNumber(ctx, l); err != nil {
 			return nil, err
 		} else if as == registered {
 			return []bidding.Supplier{l.Supplier}, nil

@@ -41,7 +41,7 @@ func TestMessageToASupplierIsRetriedAndNamesNobody(t *testing.T) {
 	require.Equal(t, http.StatusSeeOther, firm.Sends("/gys/unit", nil, "授权.txt:授权").Code)
 	require.Equal(t, http.StatusSeeOther, firm.Offers("912000", "送餐").Code)
 	var failure error
-	service.Post = func(_ context.Context, _ notify.Channel, p notify.Parcel) error {
+	service.Suppliers.Post = func(_ context.Context, _ notify.Channel, p notify.Parcel) error {
 		*sent = append(*sent, p)
 		return failure
 	}
@@ -49,7 +49,7 @@ func TestMessageToASupplierIsRetriedAndNamesNobody(t *testing.T) {
 		market.AppendEvents(purchasestest.Bought, procedure.NewEvent(procedure.NoticePosted, market.App.Clock.Now(),
 			procedure.SystemEngine, "", procedure.Posted{What: "change"}))
 		market.Touch(purchasestest.Bought)
-		require.NoError(t, service.NotifySuppliers(t.Context()))
+		require.NoError(t, service.Suppliers.NotifySuppliers(t.Context()))
 		sendQueued(market)
 	}
 	count := func(condition string) int {
@@ -88,11 +88,11 @@ func TestMessageToASupplierIsRetriedAndNamesNobody(t *testing.T) {
 	market.AppendEvents(purchasestest.Bought, procedure.NewEvent(procedure.NoticePosted, market.App.Clock.Now(),
 		procedure.SystemEngine, "", procedure.Posted{What: "change"}))
 	market.Touch(purchasestest.Bought)
-	require.NoError(t, service.NotifySuppliers(t.Context()))
-	service.Channels = nil
+	require.NoError(t, service.Suppliers.NotifySuppliers(t.Context()))
+	service.Suppliers.Channels = nil
 	sendQueued(market)
 	require.Equal(t, 1, count("state = 'queued'"), "the message waits while the worker lacks the mail settings")
-	service.Channels = []notify.Channel{notify.Mail}
+	service.Suppliers.Channels = []notify.Channel{notify.Mail}
 	market.After(10 * time.Second)
 	sendQueued(market)
 	require.Equal(t, 2, count("state = 'sent'"))
@@ -102,7 +102,7 @@ func TestSuppliersAreToldOnce(t *testing.T) {
 	t.Parallel()
 	m := newMarket(t)
 	sent, service := sendsMail(m), servertest.FeatureOf[*purchaseapi.Service](m.World)
-	service.Channels = []notify.Channel{notify.SMS}
+	service.Suppliers.Channels = []notify.Channel{notify.SMS}
 
 	registers := func(code, phone string) *purchasestest.Browser {
 		b, form := &purchasestest.Browser{M: m}, purchasestest.Registration(code)
@@ -121,7 +121,7 @@ func TestSuppliersAreToldOnce(t *testing.T) {
 			procedure.NewEvent(kind, m.App.Clock.Now().Add(-age), procedure.SystemEngine, "", payload))
 		m.Touch(purchasestest.Bought)
 		for range 2 {
-			require.NoError(t, service.NotifySuppliers(t.Context()))
+			require.NoError(t, service.Suppliers.NotifySuppliers(t.Context()))
 			sendQueued(m)
 		}
 		for _, p := range *sent {
@@ -168,14 +168,15 @@ func TestSuppliersAreToldOfWhatHappenedJustBeforeAStop(t *testing.T) {
 	require.Equal(t, http.StatusSeeOther, firm.Sends("/gys/unit", nil, "授权.txt:授权").Code)
 	require.Equal(t, http.StatusSeeOther, firm.Offers("912000", "送餐").Code)
 
-	service.PublicURL = "https://gongzhi.example.cn/"
+	service.Tenders.PublicURL = "https://gongzhi.example.cn/"
+	service.Suppliers.PublicURL = service.Tenders.PublicURL
 	for i, run := range []string{"the first run of a process", "a run after a pause"} {
 		posted := procedure.NewEvent(procedure.NoticePosted, m.App.Clock.Now(), procedure.SystemEngine, "",
 			procedure.Posted{What: "change"})
 		m.AppendEvents(purchasestest.Bought, posted)
 		m.Touch(purchasestest.Bought)
 		m.After(48 * time.Hour)
-		require.NoError(t, service.NotifySuppliers(t.Context()))
+		require.NoError(t, service.Suppliers.NotifySuppliers(t.Context()))
 		sendQueued(m)
 		require.Len(t, *sent, i+1, run)
 	}
@@ -212,14 +213,14 @@ func TestAPurchaseThatAlwaysFailsIsAloneInBeingReadAgain(t *testing.T) {
 	sendsMail(market)
 	service := servertest.FeatureOf[*purchaseapi.Service](market.World)
 	reader := &withBadPurchase{Reader: service.Reader, changed: market.App.Clock.Now()}
-	service.Reader = reader
+	service.Suppliers.Reader, service.Tenders.Reader = reader, reader
 	market.Touch(purchasestest.Bought)
 	market.After(time.Hour)
 
-	require.ErrorContains(t, service.NotifySuppliers(t.Context()), "办件 XW-CG-bad")
+	require.ErrorContains(t, service.Suppliers.NotifySuppliers(t.Context()), "办件 XW-CG-bad")
 	require.NotZero(t, reader.read)
 
 	reader.read = 0
-	require.ErrorContains(t, service.NotifySuppliers(t.Context()), "办件 XW-CG-bad")
+	require.ErrorContains(t, service.Suppliers.NotifySuppliers(t.Context()), "办件 XW-CG-bad")
 	require.Zero(t, reader.read)
 }

@@ -28,11 +28,15 @@ func (v *ownLetter) showObjection(t tenderView, l bidding.Letter) {
 		v.State = "已处理：公示的内容不变。"
 	}
 	v.closed = true
-	v.Answer, v.Answered = round.Answer, preciseTime(round.Handled)
+	v.Answer, v.Answered = round.Answer, PreciseTime(round.Handled)
 }
 
 // objectorsAnsweredBy returns the suppliers whose objections the event with the number seq has handled, each once.
-func (s *Service) objectorsAnsweredBy(ctx context.Context, t tenderView, seq int64) ([]bidding.Supplier, error) {
+func (s *SupplierService) objectorsAnsweredBy(
+	ctx context.Context,
+	t tenderView,
+	seq int64,
+) ([]bidding.Supplier, error) {
 	if !slices.ContainsFunc(t.Objections, func(r purchases.ObjectionRound) bool { return r.Seq == seq }) {
 		return nil, nil
 	}

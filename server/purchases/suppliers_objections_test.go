@@ -20,7 +20,7 @@ func TestAnObjectorGetsTheAnswer(t *testing.T) {
 	m := calls(newMarket(t))
 	purchasestest.Hook(m.World, m.Kind.Kind, func(h *purchases.Hooks) { h.Registration = nil })
 	sent, service := sendsMail(m), servertest.FeatureOf[*purchaseapi.Service](m.World)
-	service.Channels = []notify.Channel{notify.SMS}
+	service.Suppliers.Channels = []notify.Channel{notify.SMS}
 	register := func(code, phone string) *purchasestest.Browser {
 		b, form := &purchasestest.Browser{M: m}, purchasestest.Registration(code)
 		form.Set("phone", phone)
@@ -58,7 +58,7 @@ func TestAnObjectorGetsTheAnswer(t *testing.T) {
 	require.True(t, letters(m, "street")[1].Handled)
 
 	*sent = nil
-	require.NoError(t, service.NotifySuppliers(t.Context()))
+	require.NoError(t, service.Suppliers.NotifySuppliers(t.Context()))
 	sendQueued(m)
 	require.Len(t, *sent, 1, "only the objector is told, and only once")
 	require.Equal(t, "13800000002", (*sent)[0].Choice.Phone)

@@ -3,9 +3,7 @@ package purchases
 import (
 	"cmp"
 	"context"
-	"time"
 
-	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/purchases/bidding"
 	"gongzhi/internal/slicex"
@@ -16,11 +14,6 @@ import (
 // the typed values for confirmation, and then adds the files.
 
 const maxOfferFiles = 5
-
-// preciseTime formats a time in Chinese, to the second.
-func preciseTime(t time.Time) string {
-	return calendar.DateOf(t).Long() + t.In(calendar.Zone).Format(" 15:04:05")
-}
 
 // chunks splits a fingerprint or a code into groups of four characters, which are easy to read aloud.
 func chunks(text string) (groups []string) {
@@ -33,7 +26,7 @@ func chunks(text string) (groups []string) {
 
 // readOffer parses and validates the offer form without its files. It refuses a round that ended early and an
 // ineligible supplier.
-func (s *Service) readOffer(page supplierPage, v supplierVisit) (o bidding.Offer, err error) {
+func (s *SupplierService) readOffer(page supplierPage, v supplierVisit) (o bidding.Offer, err error) {
 	t := page.Tender
 	if !t.last.Taking && s.Clock.Now().Before(t.last.Until) { // it ended before its time
 		return o, procedure.Errorf(procedure.Conflict, bidding.CodeOver,
@@ -77,7 +70,7 @@ func offerConfirmationPage(page supplierPage, o bidding.Offer) supplierPage {
 }
 
 // previewOffer shows an offer for confirmation, or asks what an ambiguous sum means. It stores nothing.
-func (s *Service) previewOffer(ctx context.Context, v supplierVisit) (supplierPage, error) {
+func (s *SupplierService) previewOffer(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page, err := s.loadTenderPage(ctx, v)
 	if err != nil {
 		return page, err
@@ -95,7 +88,7 @@ func (s *Service) previewOffer(ctx context.Context, v supplierVisit) (supplierPa
 
 // submitOffer validates, encrypts and stores the posted offer with its files, replacing the supplier's earlier
 // offer in the last round.
-func (s *Service) submitOffer(ctx context.Context, v supplierVisit) (supplierPage, error) {
+func (s *SupplierService) submitOffer(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page, err := s.loadTenderPage(ctx, v)
 	if err != nil {
 		return page, err
@@ -118,7 +111,7 @@ func (s *Service) submitOffer(ctx context.Context, v supplierVisit) (supplierPag
 	}
 
 	contents := slicex.Map(v.form.Files, func(f rest.FormFile) []byte { return f.Content })
-	if _, err := s.Bidding.Submit(ctx, roundOf(t.Number, t.Tender, len(t.Rounds)), o, contents); err != nil {
+	if _, err := s.Bidding.Submit(ctx, RoundOf(t.Number, t.Tender, len(t.Rounds)), o, contents); err != nil {
 		return page, err
 	}
 	return supplierPage{next: t.Path + "?done=offer"}, nil
@@ -149,13 +142,13 @@ func checkUploadedFiles(sent []rest.FormFile) ([]bidding.File, error) {
 	return files, nil
 }
 
-func (s *Service) withdrawOffer(ctx context.Context, v supplierVisit) (supplierPage, error) {
+func (s *SupplierService) withdrawOffer(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page, err := s.loadTenderPage(ctx, v)
 	if err != nil {
 		return page, err
 	}
 	t := page.Tender
-	if err := s.Bidding.Drop(ctx, roundOf(t.Number, t.Tender, len(t.Rounds)), v.who.ID); err != nil {
+	if err := s.Bidding.Drop(ctx, RoundOf(t.Number, t.Tender, len(t.Rounds)), v.who.ID); err != nil {
 		return page, err
 	}
 	return supplierPage{next: t.Path + "?done=withdrawn"}, nil

@@ -12,7 +12,7 @@ import (
 // register under a firm's name. So unless an official has confirmed the account's letter of authorisation (trust), it
 // returns only the rounds in which the account bid online. In a call for grant projects, a proposal in any round
 // counts for all rounds.
-func (s *Service) ownOutcomes(
+func (s *SupplierService) ownOutcomes(
 	ctx context.Context, t tenderView, who *bidding.Supplier, trust bidding.Trust,
 ) (map[int]*purchases.Outcome, error) {
 	outcomes := s.Hooks[t.kind].Outcomes
@@ -43,7 +43,7 @@ func (s *Service) ownOutcomes(
 // findRefundTime returns when the buyer recorded the refund of the deposits that an ended purchase held, or "". A
 // supplier who has not got his can then still write a letter. The buyer's note may name other suppliers and their
 // accounts, so no supplier reads it.
-func (s *Service) findRefundTime(ctx context.Context, t tenderView) (string, error) {
+func (s *SupplierService) findRefundTime(ctx context.Context, t tenderView) (string, error) {
 	if t.Running {
 		return "", nil
 	}
@@ -51,14 +51,14 @@ func (s *Service) findRefundTime(ctx context.Context, t tenderView) (string, err
 	if err != nil || settled == nil {
 		return "", err
 	}
-	return preciseTime(settled.At), nil
+	return PreciseTime(settled.At), nil
 }
 
 // rounds returns all rounds of the tender as bidding.Safe identifies them.
 func (t tenderView) rounds() []bidding.Round {
 	rounds := make([]bidding.Round, len(t.Rounds))
 	for i := range t.Rounds {
-		rounds[i] = roundOf(t.Number, t.Tender, i+1)
+		rounds[i] = RoundOf(t.Number, t.Tender, i+1)
 	}
 	return rounds
 }

@@ -20,9 +20,9 @@ import (
 // A supplier that has forgotten its password gets a reset code: by mail or SMS if the installation sends any, otherwise
 // from an official who has checked its credentials.
 const (
-	sentCodeLifetime  = 15 * time.Minute // the lifetime of a code sent by mail or SMS
+	SentCodeLifetime  = 15 * time.Minute // the lifetime of a code sent by mail or SMS
 	givenCodeLifetime = 24 * time.Hour   // the lifetime of a code that an official hands over
-	maxSentCodes      = 3                // the most codes sent to one account within auth.LockFor
+	MaxSentCodes      = 3                // the most codes sent to one account within auth.LockFor
 	resetLength       = 12
 )
 
@@ -44,7 +44,7 @@ func newPasswordPage(form rest.Form) supplierPage {
 }
 
 // describeCodeChannels names in Chinese the channels over which reset codes can be sent, or returns "".
-func (s *Service) describeCodeChannels() string {
+func (s *SupplierService) describeCodeChannels() string {
 	var ways []string
 	if s.canSendOver(notify.Mail) {
 		ways = append(ways, "邮箱")
@@ -55,22 +55,22 @@ func (s *Service) describeCodeChannels() string {
 	return strings.Join(ways, "或")
 }
 
-func (s *Service) canSendOver(way notify.Channel) bool {
+func (s *SupplierService) canSendOver(way notify.Channel) bool {
 	return s.Post != nil && slices.Contains(s.Channels, way)
 }
 
 // requestResetCode sends a reset code to the supplier with the typed credit code, if mail or SMS is set up, and shows
 // the new-password page. It limits the requests of each client, and finds the account in the background, so that all
 // visitors get the same response at once.
-func (s *Service) requestResetCode(ctx context.Context, v supplierVisit) (supplierPage, error) {
+func (s *SupplierService) requestResetCode(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page := forgottenPasswordPage(v.form)
 	code, err := bidding.ReadCode(v.form.Get("code"))
 	if err != nil {
 		return page, err
 	}
 
-	allowed, err := s.Auth.Throttle(ctx, "forgotten "+suppliersPath, s.Proxies.Client(v.Request), auth.LockFor,
-		maxRegistered)
+	allowed, err := s.Auth.Throttle(ctx, "forgotten "+SuppliersPath, s.Proxies.Client(v.Request), auth.LockFor,
+		MaxRegistered)
 	if err != nil {
 		return page, err
 	}
@@ -82,7 +82,7 @@ func (s *Service) requestResetCode(ctx context.Context, v supplierVisit) (suppli
 	ways := s.describeCodeChannels()
 	if ways != "" {
 		ctx := context.WithoutCancel(ctx)
-		s.runInBackground(func() {
+		s.RunInBackground(func() {
 			ctx, cancel := context.WithTimeout(ctx, rest.RequestTimeout)
 			defer cancel()
 			if err := s.deliverResetCode(ctx, code); err != nil {
@@ -102,8 +102,8 @@ func (s *Service) requestResetCode(ctx context.Context, v supplierVisit) (suppli
 }
 
 // deliverResetCode stores and sends a new reset code for the supplier whose credit code is code. It silently does
-// nothing if there is no such account, the supplier cannot be reached, or it has recently got maxSentCodes codes.
-func (s *Service) deliverResetCode(ctx context.Context, code string) error {
+// nothing if there is no such account, the supplier cannot be reached, or it has recently got MaxSentCodes codes.
+func (s *SupplierService) deliverResetCode(ctx context.Context, code string) error {
 	who, err := s.findSupplier(ctx, code)
 	if err != nil {
 		return err
@@ -112,7 +112,7 @@ func (s *Service) deliverResetCode(ctx context.Context, code string) error {
 		return nil
 	}
 
-	allowed, err := s.Auth.Throttle(ctx, "code "+suppliersPath+" "+who.ID, "", auth.LockFor, maxSentCodes)
+	allowed, err := s.Auth.Throttle(ctx, "code "+SuppliersPath+" "+who.ID, "", auth.LockFor, MaxSentCodes)
 	if err != nil || !allowed {
 		return err
 	}
@@ -124,7 +124,7 @@ func (s *Service) deliverResetCode(ctx context.Context, code string) error {
 
 	err = s.Bidding.Store.SaveReset(ctx, who.ID, bidding.Reset{
 		Code:  hash,
-		Until: s.Clock.Engine().Add(sentCodeLifetime),
+		Until: s.Clock.Engine().Add(SentCodeLifetime),
 	})
 	if err != nil {
 		return err
@@ -134,7 +134,7 @@ func (s *Service) deliverResetCode(ctx context.Context, code string) error {
 	return s.sendToSupplier(ctx,
 		rand.Text(),
 		who,
-		suppliersPath,
+		SuppliersPath,
 		"设置新密码",
 		"重设码 "+hyphenateCode(secret)+
 			"，15 分钟内有效，用于设置“政府购买服务·供应商”网页的新密码。如非本人申请，请勿告知他人。",
@@ -143,7 +143,7 @@ func (s *Service) deliverResetCode(ctx context.Context, code string) error {
 
 // channelTo returns the channel and address that reach a supplier: mail if possible, otherwise SMS, otherwise
 // an empty channel.
-func (s *Service) channelTo(who bidding.Supplier) (notify.Channel, notify.Choice) {
+func (s *SupplierService) channelTo(who bidding.Supplier) (notify.Channel, notify.Choice) {
 	switch {
 	case s.canSendOver(notify.Mail) && who.Mail != "":
 		return notify.Mail, notify.Choice{Address: who.Mail}
@@ -155,7 +155,7 @@ func (s *Service) channelTo(who bidding.Supplier) (notify.Channel, notify.Choice
 
 // sendToSupplier makes one attempt to mail or text a supplier, with id for deduplication. Lacking an address is a
 // permanent error. A mail links to the page at path, if a public URL is configured.
-func (s *Service) sendToSupplier(
+func (s *SupplierService) sendToSupplier(
 	ctx context.Context, id string, who bidding.Supplier, path, subject, text string,
 ) error {
 	way, choice := s.channelTo(who)
@@ -165,7 +165,7 @@ func (s *Service) sendToSupplier(
 
 	link := ""
 	if s.PublicURL != "" {
-		link = s.printedOrigin() + path
+		link = s.Tenders.PrintedOrigin() + path
 	}
 
 	return s.Post(ctx, way, notify.Parcel{
@@ -196,7 +196,11 @@ func mobileNumber(phone string) string {
 // matchReset returns the reset that the typed reset code unlocks for the credit code code: a confirmed request, or a
 // new unsaved one for a mailed or texted code. A wrong code gives errResetCode, always after two hash comparisons, so
 // that timing reveals nothing.
-func (s *Service) matchReset(ctx context.Context, who bidding.Supplier, code, typed string) (bidding.Recovery, error) {
+func (s *SupplierService) matchReset(
+	ctx context.Context,
+	who bidding.Supplier,
+	code, typed string,
+) (bidding.Recovery, error) {
 	now := s.Clock.Engine()
 	sent, given := bidding.Recovery{ID: rand.Text(), Code: code, At: s.Clock.Now()}, bidding.Recovery{}
 	reset, err := s.Bidding.Store.Reset(ctx, who.ID)
@@ -217,7 +221,7 @@ func (s *Service) matchReset(ctx context.Context, who bidding.Supplier, code, ty
 	}
 
 	for i, r := range []bidding.Recovery{given, sent} {
-		ok, err := s.Auth.IsPassword(ctx, suppliersPath+" reset "+strconv.Itoa(i)+" "+code, typed, r.Secret)
+		ok, err := s.Auth.IsPassword(ctx, SuppliersPath+" reset "+strconv.Itoa(i)+" "+code, typed, r.Secret)
 		if err != nil || ok {
 			return r, err
 		}
@@ -230,7 +234,7 @@ var errResetCode = rest.NewProblem(http.StatusUnauthorized, bidding.CodeReset,
 	"统一社会信用代码或重设码不正确，或重设码已过期、尚未通过复核。连续输错 5 次，15 分钟内将限制重设密码。")
 
 // renewPassword sets a new password in exchange for a reset code, and signs the supplier in. Its earlier sessions end.
-func (s *Service) renewPassword(ctx context.Context, v supplierVisit) (supplierPage, error) {
+func (s *SupplierService) renewPassword(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page := newPasswordPage(v.form)
 	if err := s.Auth.MayHaveSession(v.Request); err != nil {
 		return page, err

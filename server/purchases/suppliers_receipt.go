@@ -77,7 +77,7 @@ func formatFileSize(bytes int64) string {
 // viewReceipt formats a receipt. It hides the content of a still sealed offer if officials have reset the password
 // since the offer arrived, because they may hold the account. reset is the result of lastOfficialReset.
 func (t tenderView) viewReceipt(r bidding.Receipt, opened bool, reset time.Time) *receiptView {
-	v := &receiptView{At: preciseTime(r.At), Fingerprint: chunks(r.Fingerprint), Files: r.Files}
+	v := &receiptView{At: PreciseTime(r.At), Fingerprint: chunks(r.Fingerprint), Files: r.Files}
 	v.Concealed = !opened && !reset.Before(r.At)
 	if !v.Concealed && r.Offer.Fingerprint != "" {
 		v.Offer = t.viewOffer(r.Offer)
@@ -86,7 +86,7 @@ func (t tenderView) viewReceipt(r bidding.Receipt, opened bool, reset time.Time)
 }
 
 // lastOfficialReset returns when officials last voided a supplier's password, or the zero time.
-func (s *Service) lastOfficialReset(ctx context.Context, who *bidding.Supplier) (last time.Time, err error) {
+func (s *SupplierService) lastOfficialReset(ctx context.Context, who *bidding.Supplier) (last time.Time, err error) {
 	all, err := s.Bidding.Store.Recoveries(ctx, who.Code)
 	for _, r := range all {
 		if r.Confirmed && r.Decided.After(last) {
@@ -97,7 +97,7 @@ func (s *Service) lastOfficialReset(ctx context.Context, who *bidding.Supplier) 
 }
 
 // receiptPage shows the receipts of the current round on a page of their own, to print or, with ?save, to download.
-func (s *Service) receiptPage(ctx context.Context, v supplierVisit) (supplierPage, error) {
+func (s *SupplierService) receiptPage(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page, err := s.loadTenderPage(ctx, v)
 	if err != nil {
 		return page, err

@@ -31,11 +31,15 @@ type offerAct struct {
 }
 
 func (a offerAct) String() string {
-	return preciseTime(a.at) + " " + a.what + "，核对码 " + a.print[:8]
+	return PreciseTime(a.at) + " " + a.what + "，核对码 " + a.print[:8]
 }
 
 // offerActs returns a supplier's submissions and withdrawals of offers in some tenders, oldest first.
-func (s *Service) offerActs(ctx context.Context, tenders []tenderView, supplier string) (acts []offerAct, err error) {
+func (s *SupplierService) offerActs(
+	ctx context.Context,
+	tenders []tenderView,
+	supplier string,
+) (acts []offerAct, err error) {
 	var rounds []bidding.Round
 	var of []tenderView
 	for _, t := range tenders {
@@ -95,17 +99,17 @@ const resetShownFor = 30 * 24 * time.Hour
 
 // recentReset formats the time of a supplier's last password reset or request, or returns "" if none is
 // within resetShownFor.
-func (s *Service) recentReset(ctx context.Context, who *bidding.Supplier) (string, error) {
+func (s *SupplierService) recentReset(ctx context.Context, who *bidding.Supplier) (string, error) {
 	all, err := s.Bidding.Store.Recoveries(ctx, who.Code)
 	if len(all) == 0 || s.Clock.Now().Sub(all[len(all)-1].At) > resetShownFor {
 		return "", err
 	}
-	return preciseTime(all[len(all)-1].At), err
+	return PreciseTime(all[len(all)-1].At), err
 }
 
 // ownResets lists a supplier's resets and reset requests, newest first. Each effective reset carries the offer
 // submissions, withdrawals and mandate uploads that followed it, up to the next effective reset.
-func (s *Service) ownResets(
+func (s *SupplierService) ownResets(
 	ctx context.Context, who *bidding.Supplier, mandates bidding.Mandates,
 ) (list []ownReset, err error) {
 	all, err := s.Bidding.Store.Recoveries(ctx, who.Code)
@@ -131,13 +135,13 @@ func (s *Service) ownResets(
 				state = "待复核"
 			}
 			list = append(list, ownReset{
-				At:   preciseTime(r.At),
+				At:   PreciseTime(r.At),
 				What: r.UnitName + "的" + r.By.Name + "申请重设密码，" + state,
 			})
 			continue
 		}
 
-		v := ownReset{At: preciseTime(from), What: describeReset(r)}
+		v := ownReset{At: PreciseTime(from), What: describeReset(r)}
 		follows := func(at time.Time) bool { return !at.Before(from) && (next.IsZero() || at.Before(next)) }
 		for _, a := range acts {
 			if follows(a.at) {
@@ -147,7 +151,7 @@ func (s *Service) ownResets(
 
 		for _, m := range mandates {
 			if follows(m.At) {
-				v.Since = append(v.Since, preciseTime(m.At)+" 上传授权委托书")
+				v.Since = append(v.Since, PreciseTime(m.At)+" 上传授权委托书")
 			}
 		}
 
@@ -166,10 +170,10 @@ type OpenedReset struct {
 	Since    []string  `json:"since" doc:"the things that the account submitted, replaced or withdrew in this round afterwards"`
 }
 
-// roundResets returns the password resets that took effect before an opened round's deadline: all those of its
+// RoundResets returns the password resets that took effect before an opened round's deadline: all those of its
 // participants, and those that the buyer (unit) requested and that took effect during the round, which may have kept a
 // supplier out. prints are the fingerprints of the offers submitted or withdrawn after a reset.
-func (s *Service) roundResets(
+func (s *SupplierService) RoundResets(
 	ctx context.Context, unit string, t purchases.Tender, round bidding.Round,
 ) (list []OpenedReset, prints []string, err error) {
 	all, err := s.Bidding.Store.Recoveries(ctx, "")

@@ -36,11 +36,11 @@ type withdrawnView struct {
 // viewWithdrawn formats a replaced or withdrawn offer: its receipt, how it ended, and when its files are deleted.
 func viewWithdrawn(f bidding.Withdrawn, now time.Time) withdrawnView {
 	v := withdrawnView{
-		Receipt: receiptView{At: preciseTime(f.At), Fingerprint: chunks(f.Fingerprint)},
-		How:     preciseTime(f.Ended) + " 撤回",
+		Receipt: receiptView{At: PreciseTime(f.At), Fingerprint: chunks(f.Fingerprint)},
+		How:     PreciseTime(f.Ended) + " 撤回",
 	}
 	if f.Replaced {
-		v.How = preciseTime(f.Ended) + " 被新文件替换"
+		v.How = PreciseTime(f.Ended) + " 被新文件替换"
 	}
 	if f.Files != nil {
 		v.Files = "文件加密保存至" + rest.EndTime(f.FilesKeptUntil) + "，到期后删除"
@@ -49,16 +49,6 @@ func viewWithdrawn(f bidding.Withdrawn, now time.Time) withdrawnView {
 		}
 	}
 	return v
-}
-
-// roundAt returns the number of the round of a purchase that was current at a time, from 1.
-func roundAt(t purchases.Tender, at time.Time) int {
-	for i, r := range slices.Backward(t.Rounds) {
-		if !at.Before(r.From) {
-			return i + 1
-		}
-	}
-	return 1
 }
 
 func describeRoundState(r purchases.TenderRound) string {
@@ -74,7 +64,7 @@ func describeRoundState(r purchases.TenderRound) string {
 }
 
 // ownRoundsPage shows everything that a supplier has submitted and written about a purchase, the last round first.
-func (s *Service) ownRoundsPage(ctx context.Context, v supplierVisit) (supplierPage, error) {
+func (s *SupplierService) ownRoundsPage(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page, err := s.loadTenderPage(ctx, v)
 	if err != nil {
 		return page, err
@@ -115,7 +105,7 @@ func (s *Service) ownRoundsPage(ctx context.Context, v supplierVisit) (supplierP
 		for _, f := range withdrawn[i] {
 			view.Withdrawn = append(view.Withdrawn, viewWithdrawn(f, s.Clock.Now()))
 		}
-		view.Letters = slicex.Filter(letters, func(l ownLetter) bool { return roundAt(t.Tender, l.at) == i+1 })
+		view.Letters = slicex.Filter(letters, func(l ownLetter) bool { return RoundAt(t.Tender, l.at) == i+1 })
 		page.Rounds = append(page.Rounds, view)
 	}
 

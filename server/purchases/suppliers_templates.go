@@ -9,8 +9,7 @@ import (
 	"gongzhi/server/htmlpage"
 )
 
-// templates holds the frame of the suppliers' pages, one file for each page, the parts that pages share, and
-// the experts' page.
+// templates holds the frame of the suppliers' pages, one file for each page, and the parts that pages share.
 //
 //go:embed templates
 var templates embed.FS

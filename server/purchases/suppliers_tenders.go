@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"net/url"
 	"slices"
 
 	"github.com/gin-gonic/gin"
@@ -62,43 +61,6 @@ func (t tenderView) Paper() string {
 // Most formats the maximum that one project of a call may request, in yuan.
 func (t tenderView) Most() string { return rules.Yuan(t.Call.Most) }
 
-// loadTender returns the tender of a case. ok is false if the case has never invited suppliers.
-func (s *Service) loadTender(ctx context.Context, c record.Case) (t purchases.Tender, ok bool, err error) {
-	readTender := s.Hooks[c.Kind].Tender
-	if readTender == nil {
-		return t, false, nil
-	}
-
-	isCurrent := !procedure.IsPast(ctx) // c.Seq is the present one even when a correction reads the past
-	if cached, found := s.tenders.GetCase(c); found && isCurrent {
-		return cached, len(cached.Rounds) > 0, nil
-	}
-	current, err := s.Reader.CaseForm(ctx, c.Number)
-	if err != nil {
-		return t, false, err
-	}
-
-	events, err := s.Reader.Events(ctx, c.Number, 0, 0)
-	if err != nil {
-		return t, false, err
-	}
-	if t, err = readTender(current, events); err != nil {
-		return t, false, err
-	}
-
-	if isCurrent {
-		s.tenders.PutCase(c, t)
-	}
-	return t, len(t.Rounds) > 0, nil
-}
-
-// roundOf returns a round of a purchase as bidding.Safe identifies it.
-func roundOf(number string, t purchases.Tender, no int) bidding.Round {
-	return bidding.Round{Case: number, No: no, Until: t.Rounds[no-1].Until, Least: t.Rounds[no-1].Least}
-}
-
-func tenderPath(number string) string { return suppliersPath + "/cg/" + url.PathEscape(number) }
-
 // maskTender masks the identity numbers in the texts that a tender's public page repeats from its notice.
 func maskTender(t purchases.Tender) purchases.Tender {
 	t.Title = identity.MaskCards(t.Title)
@@ -114,14 +76,14 @@ func maskTender(t purchases.Tender) purchases.Tender {
 	return t
 }
 
-func (s *Service) viewTender(c record.Case, t purchases.Tender) tenderView {
+func (s *SupplierService) viewTender(c record.Case, t purchases.Tender) tenderView {
 	v := tenderView{
 		Tender: maskTender(t),
 		Number: c.Number,
 		Buyer:  c.UnitName,
 		unit:   c.Unit,
 		kind:   c.Kind,
-		Path:   tenderPath(c.Number),
+		Path:   PublicPath(c.Number),
 		Budget: rules.Yuan(t.Budget),
 		last:   *t.Last(),
 	}
@@ -137,7 +99,7 @@ func (s *Service) viewTender(c record.Case, t purchases.Tender) tenderView {
 
 // loadCasesOfKinds returns all cases of the wanted kinds, regardless of the session's scope. open selects open or
 // closed cases; nil selects both.
-func (s *Service) loadCasesOfKinds(
+func (s *SupplierService) loadCasesOfKinds(
 	ctx context.Context, wanted func(procedure.Kind) bool, open *bool,
 ) (all []record.Case, err error) {
 	f := record.CaseFilter{Open: open, Limit: 200}
@@ -158,7 +120,7 @@ func (s *Service) loadCasesOfKinds(
 // loadTenders returns the purchases that have invited suppliers, earliest deadline first, regardless of the session's
 // scope. open selects open or closed cases; nil selects both. An unreadable purchase is noted, and listed with only its
 // number, unit and state. While it runs, it counts as taking offers since any time.
-func (s *Service) loadTenders(ctx context.Context, open *bool) (all []tenderView, _ error) {
+func (s *SupplierService) loadTenders(ctx context.Context, open *bool) (all []tenderView, _ error) {
 	found, err := s.loadCasesOfKinds(ctx, func(kind procedure.Kind) bool { return s.Hooks[kind].Tender != nil }, open)
 	if err != nil {
 		return nil, err
@@ -169,7 +131,7 @@ func (s *Service) loadTenders(ctx context.Context, open *bool) (all []tenderView
 			continue
 		}
 
-		switch t, invites, err := s.loadTender(ctx, c); {
+		switch t, invites, err := s.Tenders.LoadTender(ctx, c); {
 		case damage.Is(err):
 			damage.Note(ctx, err)
 			all = append(all, tenderView{
@@ -193,7 +155,7 @@ func (s *Service) loadTenders(ctx context.Context, open *bool) (all []tenderView
 }
 
 // listTenders is loadTenders without the unreadable purchases, which its error names.
-func (s *Service) listTenders(ctx context.Context, open *bool) ([]tenderView, error) {
+func (s *SupplierService) listTenders(ctx context.Context, open *bool) ([]tenderView, error) {
 	all, err := s.loadTenders(ctx, open)
 	for _, t := range all {
 		err = errors.Join(err, t.unread)
@@ -203,7 +165,7 @@ func (s *Service) listTenders(ctx context.Context, open *bool) ([]tenderView, er
 
 // supplierHome lists the tenders that take offers and, after a login, those with the supplier's offer and the
 // other running ones.
-func (s *Service) supplierHome(ctx context.Context, v supplierVisit) (supplierPage, error) {
+func (s *SupplierService) supplierHome(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page := supplierPage{Show: "home", Title: "政府购买服务、公益创投"}
 	var open *bool
 	if v.who == nil { // what has ended is of interest only to those who took part
@@ -237,11 +199,11 @@ func (s *Service) supplierHome(ctx context.Context, v supplierVisit) (supplierPa
 
 // addReceipts sets each tender's Receipt to that of the supplier's offer in its last round. It does
 // nothing if who is nil.
-func (s *Service) addReceipts(ctx context.Context, views []tenderView, who *bidding.Supplier) error {
+func (s *SupplierService) addReceipts(ctx context.Context, views []tenderView, who *bidding.Supplier) error {
 	if who == nil {
 		return nil
 	}
-	rounds := slicex.Map(views, func(v tenderView) bidding.Round { return roundOf(v.Number, v.Tender, len(v.Rounds)) })
+	rounds := slicex.Map(views, func(v tenderView) bidding.Round { return RoundOf(v.Number, v.Tender, len(v.Rounds)) })
 	receipts, err := s.Bidding.Receipts(ctx, rounds, who.ID)
 	if err != nil || len(receipts) == 0 {
 		return err
@@ -255,7 +217,7 @@ func (s *Service) addReceipts(ctx context.Context, views []tenderView, who *bidd
 
 // findTender loads a purchase with its public attachments. It returns NotFound unless the purchase has
 // invited suppliers.
-func (s *Service) findTender(ctx context.Context, number string) (v tenderView, err error) {
+func (s *SupplierService) findTender(ctx context.Context, number string) (v tenderView, err error) {
 	none := procedure.Errorf(procedure.NotFound, "tender.not_found",
 		"未找到该采购或征集项目，或其尚未发布公告。请核对网址。")
 	c, err := s.Reader.Case(ctx, access.Everything, number)
@@ -266,7 +228,7 @@ func (s *Service) findTender(ctx context.Context, number string) (v tenderView, 
 		return v, err
 	}
 
-	t, invites, err := s.loadTender(ctx, c)
+	t, invites, err := s.Tenders.LoadTender(ctx, c)
 	if err != nil {
 		return v, err
 	}
@@ -281,7 +243,7 @@ func (s *Service) findTender(ctx context.Context, number string) (v tenderView, 
 		}
 	}
 
-	papers, err := s.loadAttachments(ctx, v.last.Papers)
+	papers, err := s.Tenders.LoadAttachments(ctx, v.last.Papers)
 	if err != nil {
 		return v, err
 	}
@@ -290,7 +252,7 @@ func (s *Service) findTender(ctx context.Context, number string) (v tenderView, 
 }
 
 // withCommunityNames returns a copy of a call with the names of its communities in place of their codes.
-func (s *Service) withCommunityNames(ctx context.Context, c purchases.Call) (*purchases.Call, error) {
+func (s *SupplierService) withCommunityNames(ctx context.Context, c purchases.Call) (*purchases.Call, error) {
 	units, err := s.Access.Units(ctx)
 	c.Needs = slices.Clone(c.Needs)
 	for i, n := range c.Needs {
@@ -301,7 +263,7 @@ func (s *Service) withCommunityNames(ctx context.Context, c purchases.Call) (*pu
 
 // tenderPage returns the suppliers' page of one purchase, with its documents and the confirmation of
 // what was just done.
-func (s *Service) tenderPage(ctx context.Context, v supplierVisit) (supplierPage, error) {
+func (s *SupplierService) tenderPage(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page, err := s.loadTenderPage(ctx, v)
 	if err != nil {
 		return page, err
@@ -326,7 +288,7 @@ func (s *Service) tenderPage(ctx context.Context, v supplierVisit) (supplierPage
 
 // loadTenderPage builds a purchase's page with the visitor's mandate and last round's receipts, letters and result, but
 // without documents.
-func (s *Service) loadTenderPage(ctx context.Context, v supplierVisit) (supplierPage, error) {
+func (s *SupplierService) loadTenderPage(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	t, err := s.findTender(ctx, v.Param("number"))
 	if err != nil {
 		return supplierPage{}, err
@@ -365,12 +327,12 @@ func (s *Service) loadTenderPage(ctx context.Context, v supplierVisit) (supplier
 
 	page.Outcome = page.outcomes[len(t.Rounds)]
 	letters, err := s.ownLetters(ctx, t.Number, v.who)
-	page.Letters = slices.DeleteFunc(letters, func(l ownLetter) bool { return roundAt(t.Tender, l.at) < len(t.Rounds) })
+	page.Letters = slices.DeleteFunc(letters, func(l ownLetter) bool { return RoundAt(t.Tender, l.at) < len(t.Rounds) })
 	return page, err
 }
 
 // sendTenderAttachment sends a public attachment of a tender.
-func (s *Service) sendTenderAttachment(ctx context.Context, g *gin.Context) error {
+func (s *SupplierService) sendTenderAttachment(ctx context.Context, g *gin.Context) error {
 	t, err := s.findTender(ctx, g.Param("number"))
 	if err != nil {
 		return err

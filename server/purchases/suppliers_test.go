@@ -213,8 +213,12 @@ func TestSupplierSessions(t *testing.T) {
 	_, officials, _ := strings.Cut(official.Cookie, "=")
 	official.Cookie = auth.PlainCookie + "=" + token
 	servertest.RefusedWith(t, official.Do(http.MethodGet, "/tasks", nil), 401, "auth.signed_out")
-	refuses(t, (&purchasestest.Browser{M: m, Cookie: purchaseapi.PlainSupplier + "=" + officials}).Offers("5", "服务"),
-		401, "尚未登录")
+	refuses(
+		t,
+		(&purchasestest.Browser{M: m, Cookie: purchaseapi.PlainSupplierCookie + "=" + officials}).Offers("5", "服务"),
+		401,
+		"尚未登录",
+	)
 	refuses(t, (&purchasestest.Browser{M: m}).Offers("5", "服务"), 401, "尚未登录")
 	large := strings.Repeat("a", 1<<20) // files are read from those who have signed in alone
 	refuses(t, (&purchasestest.Browser{M: m}).Offers("5", "服务", "a.txt:"+large), 401, "尚未登录")

@@ -23,9 +23,9 @@ import (
 func sendsMail(m purchasestest.Market) *[]notify.Parcel {
 	sent := &[]notify.Parcel{}
 	s := servertest.FeatureOf[*purchaseapi.Service](m.World)
-	s.AnswerLast()
-	s.Channels = []notify.Channel{notify.Mail}
-	s.Post = func(_ context.Context, _ notify.Channel, p notify.Parcel) error {
+	s.Suppliers.RunInBackground = func(f func()) { f() }
+	s.Suppliers.Channels = []notify.Channel{notify.Mail}
+	s.Suppliers.Post = func(_ context.Context, _ notify.Channel, p notify.Parcel) error {
 		*sent = append(*sent, p)
 		return nil
 	}
@@ -78,13 +78,13 @@ func TestForgottenPassword(t *testing.T) {
 	asks(purchasestest.Sunny)
 	code = regexp.MustCompile(`[A-Z2-7]{4}-[A-Z2-7]{4}-[A-Z2-7]{4}`).FindString((*sent)[1].Text)
 	unlock := m.Lock()
-	m.Now = m.Now.Add(purchaseapi.SentFor)
+	m.Now = m.Now.Add(purchaseapi.SentCodeLifetime)
 	unlock()
 	refuses(t, b.Post("/gys/password/new", renewal(purchasestest.Sunny, code, fresh)), 401, "过期")
 	for range 5 {
 		asks(purchasestest.Sunny)
 	}
-	require.Len(t, *sent, 2+purchaseapi.MaxSent, "nobody floods a mailbox")
+	require.Len(t, *sent, 2+purchaseapi.MaxSentCodes, "nobody floods a mailbox")
 }
 
 // TestMandateFromPage: an offer needs a mandate, which the buyer reviews after the opening. A rejection bars

@@ -89,9 +89,9 @@ func New(d Deps) (module.Module, Reads) {
 			Title:   "通知供应商",
 			Every:   notifyEvery,
 			AtStart: true,
-			Run:     service.NotifySuppliers,
+			Run:     service.Suppliers.NotifySuppliers,
 		},
-		{Name: "held-payments", Title: "核对暂停期间的付款", Every: notifyEvery, Run: service.ListPaymentsOnHold},
+		{Name: "held-payments", Title: "核对暂停期间的付款", Every: notifyEvery, Run: service.Ledger.ListPaymentsOnHold},
 		{Name: "former-offers", Title: "删除已替换的响应文件", Every: clearEvery, AtStart: true, Run: clearFiles},
 	}
 

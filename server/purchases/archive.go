@@ -13,6 +13,8 @@ import (
 	"gongzhi/internal/purchases"
 	"gongzhi/internal/record"
 	"gongzhi/rules"
+	"gongzhi/server/purchases/contracts"
+	"gongzhi/server/purchases/tenders"
 	"gongzhi/server/rest"
 )
 
@@ -93,7 +95,7 @@ func (s *Service) archiveOffers(ctx context.Context, c record.Case, list *cases.
 					url.PathEscape(c.Number), i+1, j+1, round)
 				key = append(key, fmt.Sprintf("　第 %d 个文件：%s", j+1, oneLine(f.Name)))
 
-				which := &OfferFileInput{
+				which := &tenders.OfferFileInput{
 					CasePath: rest.CasePath{Number: c.Number},
 					Round:    round,
 					Offer:    i + 1,
@@ -128,7 +130,7 @@ func (s *Service) archiveOffers(ctx context.Context, c record.Case, list *cases.
 		}
 
 		for _, f := range offers.Body.Former {
-			what := "核对码 " + f.Fingerprint + "，" + PreciseTime(f.Ended) + " 撤回或被替换，不予开启"
+			what := "核对码 " + f.Fingerprint + "，" + tenders.PreciseTime(f.Ended) + " 撤回或被替换，不予开启"
 			list.Add(part, cases.ArchiveFile{Name: "撤回、替换的一份", What: what, At: f.At, Link: page})
 		}
 
@@ -179,7 +181,7 @@ func formatOfferAsLines(o OpenedOffer, words archiveWords) []string {
 		words.firm + "：" + o.Supplier,
 		"统一社会信用代码：" + o.Code,
 		"联系人：" + o.Contact + " " + o.Phone,
-		"递交时间：" + PreciseTime(o.At),
+		"递交时间：" + tenders.PreciseTime(o.At),
 		"核对码：" + o.Fingerprint,
 		"密封的" + words.price + "：" + rules.Yuan(o.Fen) + " 元",
 	}
@@ -202,8 +204,8 @@ func formatOfferAsLines(o OpenedOffer, words archiveWords) []string {
 }
 
 // finalLines returns a round of final prices as lines of Chinese text, headed by name.
-func finalLines(name string, f FinalPriceRound) []string {
-	lines := []string{name, "截止时间：" + PreciseTime(f.Until)}
+func finalLines(name string, f tenders.FinalPriceRound) []string {
+	lines := []string{name, "截止时间：" + tenders.PreciseTime(f.Until)}
 	for _, p := range f.Prices {
 		line := strings.TrimSpace(p.Supplier+" "+p.Code) + "：" +
 			map[string]string{"online": "网上提交", "paper": "书面提交", "left": "退出", "none": "没有提交"}[p.How]
@@ -211,7 +213,7 @@ func finalLines(name string, f FinalPriceRound) []string {
 			line += " " + rules.Yuan(p.Fen) + " 元"
 		}
 		if p.At != nil {
-			line += "，" + PreciseTime(*p.At) + "，核对码 " + p.Fingerprint
+			line += "，" + tenders.PreciseTime(*p.At) + "，核对码 " + p.Fingerprint
 		}
 		lines = append(lines, line)
 	}
@@ -238,7 +240,7 @@ func (s *Service) archiveLetters(ctx context.Context, c record.Case, list *cases
 				At:      l.At,
 				Link:    cases.CasePage(c.Number, ""),
 				Label:   l.Title,
-				Content: textFile(l.Title, firm+"："+l.Supplier, "收到时间："+PreciseTime(l.At), "", l.Points),
+				Content: textFile(l.Title, firm+"："+l.Supplier, "收到时间："+tenders.PreciseTime(l.At), "", l.Points),
 			})
 		}
 	}
@@ -305,7 +307,7 @@ func (s *Service) archiveRemedies(ctx context.Context, c record.Case, list *case
 		}
 
 		for _, step := range r.Steps {
-			lines = append(lines, "", PreciseTime(step.At)+"　"+step.Title+"："+step.Label, step.Opinion)
+			lines = append(lines, "", tenders.PreciseTime(step.At)+"　"+step.Title+"："+step.Label, step.Opinion)
 		}
 
 		list.Add(part, cases.ArchiveFile{
@@ -376,7 +378,7 @@ func oneLine(text string) string { return strings.Join(strings.Fields(text), " "
 
 // bookLines returns a contract's terms and entries as lines of Chinese text. place returns a community's
 // name by its code.
-func bookLines(h VisibleContract, place func(code string) string) []string {
+func bookLines(h contracts.VisibleContract, place func(code string) string) []string {
 	b := h.Book
 	lines := []string{
 		"合同编号：" + b.Number,
@@ -405,7 +407,7 @@ func bookLines(h VisibleContract, place func(code string) string) []string {
 	lines = append(lines, "")
 	for _, e := range b.Entries {
 		lines = append(lines, fmt.Sprintf("%d. %s　%s　%s：%s",
-			e.Seq, PreciseTime(e.At), e.By.Name, b.EntryTitle(e), b.DescribeEntry(e, place))+
+			e.Seq, tenders.PreciseTime(e.At), e.By.Name, b.EntryTitle(e), b.DescribeEntry(e, place))+
 			procedure.DescribeDoubts(e.Warnings))
 	}
 
@@ -423,7 +425,7 @@ func (s *Service) archivePlacements(ctx context.Context, c record.Case, list *ca
 		at := n.From
 		for _, r := range p.Records {
 			if r.Notice == n.ID {
-				lines, at = append(lines, r.By.Title()+" "+PreciseTime(r.At)+" 登记："+r.Text()), r.At
+				lines, at = append(lines, r.By.Title()+" "+tenders.PreciseTime(r.At)+" 登记："+r.Text()), r.At
 			}
 		}
 

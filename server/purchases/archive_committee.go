@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/internal/cases"
 	"gongzhi/internal/record"
+	"gongzhi/server/purchases/tenders"
 	"gongzhi/server/rest"
 )
 
@@ -30,7 +31,7 @@ func (s *Service) archiveCommittee(ctx context.Context, c record.Case, list *cas
 		lines = append(lines, "", "评审人员："+m.Name)
 		for _, e := range m.History {
 			times = append(times, e.At)
-			lines = append(lines, strings.TrimSpace(PreciseTime(e.At)+"　"+e.By+" "+e.What+" "+e.Text))
+			lines = append(lines, strings.TrimSpace(tenders.PreciseTime(e.At)+"　"+e.By+" "+e.What+" "+e.Text))
 		}
 	}
 

@@ -10,7 +10,7 @@ import (
 	"gongzhi/internal/purchases"
 	"gongzhi/internal/purchases/contracts"
 	"gongzhi/internal/purchases/purchasestest"
-	purchaseapi "gongzhi/server/purchases"
+	contractapi "gongzhi/server/purchases/contracts"
 	"gongzhi/server/servertest"
 )
 
@@ -33,7 +33,7 @@ func TestContractTakesFullWidthCodes(t *testing.T) {
 	}
 
 	servertest.RefusedWith(t, register("９１３５０１００m000100y44"), 422, contracts.CodeTerms)
-	p := servertest.Read[purchaseapi.ContractView](t, register("９１３５０１００m000100y43")).Terms.Provider
+	p := servertest.Read[contractapi.ContractView](t, register("９１３５０１００m000100y43")).Terms.Provider
 	require.Equal(t, "91350100M000100Y43", p.Code)
 	require.Equal(t, "52510100MJ0000018W", p.Members[1].Code)
 }

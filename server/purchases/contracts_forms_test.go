@@ -15,7 +15,7 @@ import (
 
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/purchases/purchasestest"
-	"gongzhi/server/purchases"
+	"gongzhi/server/purchases/contracts"
 	"gongzhi/server/servertest"
 )
 
@@ -92,7 +92,7 @@ func sendToSampleBook(t *testing.T, name, body string) *httptest.ResponseRecorde
 	book, isKnown := sampleBooks[name]
 	require.True(t, isKnown, name)
 	registered := clerk.Do(http.MethodPost, "/contracts", purchasestest.ContractBody(t, book.terms))
-	id := servertest.Read[purchases.ContractView](t, registered).ID
+	id := servertest.Read[contracts.ContractView](t, registered).ID
 	path := "/contracts/" + id + "/entries"
 	if book.isUnreviewed {
 		w.Hires("chief", "示例-邵街", "XW-01", procedure.StreetHead)
@@ -128,7 +128,7 @@ func TestFormsMarkWhatTheServerRefuses(t *testing.T) {
 func TestEveryKindOfEntryHasAProbedForm(t *testing.T) {
 	t.Parallel()
 	probes := readFormProbes(t)
-	for field := range reflect.TypeFor[purchases.ContractEntry]().Fields() {
+	for field := range reflect.TypeFor[contracts.ContractEntry]().Fields() {
 		kind, _, _ := strings.Cut(field.Tag.Get("json"), ",")
 		isProbed := slices.ContainsFunc(probes, func(p formProbe) bool { return p.Form == kind && p.Without != "" })
 		isEntry := field.IsExported() && field.Type.Kind() == reflect.Pointer
@@ -138,8 +138,8 @@ func TestEveryKindOfEntryHasAProbedForm(t *testing.T) {
 
 func TestATerminationWithoutTheEarnedAdvanceGetsTheProposedOne(t *testing.T) {
 	t.Parallel()
-	terminate := func(body string) purchases.ContractView {
-		return servertest.Read[purchases.ContractView](t, sendToSampleBook(t, "advance earned", body))
+	terminate := func(body string) contracts.ContractView {
+		return servertest.Read[contracts.ContractView](t, sendToSampleBook(t, "advance earned", body))
 	}
 
 	omitted := terminate(terminated)
@@ -155,7 +155,7 @@ func TestAReducedAmountIncludesItsShareOfTheAdvance(t *testing.T) {
 	const reduced = `{"acceptance":{"milestone":3,"day":"2026-09-20","asked":0,"satisfied":0,"opinion":"",
 		"items":[{"item":1,"verdict":"reduced","fen":200000,"why":"少做"}]}}`
 
-	view := servertest.Read[purchases.ContractView](t, sendToSampleBook(t, "advance earned", reduced))
+	view := servertest.Read[contracts.ContractView](t, sendToSampleBook(t, "advance earned", reduced))
 	require.EqualValues(t, 2_000_00, view.Stages[2].Items[0].Worth)
 }
 

@@ -8,7 +8,7 @@ import (
 
 	"gongzhi/internal/purchases/purchasestest"
 	"gongzhi/internal/record"
-	"gongzhi/server/purchases"
+	"gongzhi/server/purchases/contracts"
 	"gongzhi/server/servertest"
 )
 
@@ -23,13 +23,13 @@ func TestPurchaseOfAMergedStreetGetsItsContract(t *testing.T) {
 	w.App.Access.InvalidateCache()
 
 	clerk := w.As("street2")
-	made := servertest.Read[purchases.ContractView](t,
+	made := servertest.Read[contracts.ContractView](t,
 		clerk.Do(http.MethodPost, "/contracts", purchasestest.ContractBody(t, map[string]any{"case": number})))
 	require.Equal(t, "XW-01", made.Terms.Unit)
 	require.Equal(t, http.StatusOK,
 		clerk.Do(http.MethodPost, "/contracts/"+made.ID+"/entries", purchasestest.AcceptedAll).Code)
 
-	other := servertest.Read[purchases.ContractView](t,
+	other := servertest.Read[contracts.ContractView](t,
 		clerk.Do(http.MethodPost, "/contracts", purchasestest.ContractBody(t, map[string]any{"number": "HT-2"})))
 	require.Equal(t, "XW-02", other.Terms.Unit, "a contract without a case belongs to the street that exists")
 }

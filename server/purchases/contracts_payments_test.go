@@ -14,7 +14,7 @@ import (
 	"gongzhi/internal/purchases/contracts"
 	"gongzhi/internal/purchases/purchasestest"
 	paymentsapi "gongzhi/server/payments"
-	purchaseapi "gongzhi/server/purchases"
+	contractapi "gongzhi/server/purchases/contracts"
 	"gongzhi/server/servertest"
 )
 
@@ -31,7 +31,7 @@ func newPaidContract(t *testing.T) paidContract {
 	purchasestest.Hook(w, w.Kind.Kind, func(h *purchases.Hooks) { h.SignedContract = signedContract })
 	w.Hires("chief", "示例-邵街", "XW-01", procedure.StreetHead)
 	terms := purchasestest.ContractBody(t, map[string]any{"case": servertest.SampleNumber})
-	c := paidContract{w, servertest.ReadOK[purchaseapi.ContractView](t,
+	c := paidContract{w, servertest.ReadOK[contractapi.ContractView](t,
 		w.As("street").Do(http.MethodPost, "/contracts", terms)).ID}
 
 	c.enter("street", purchasestest.AcceptedAll)
@@ -46,9 +46,9 @@ func (c paidContract) try(login, entry string) *httptest.ResponseRecorder {
 	return c.As(login).Do(http.MethodPost, "/contracts/"+c.id+"/entries", entry)
 }
 
-func (c paidContract) enter(login, entry string) purchaseapi.ContractView {
+func (c paidContract) enter(login, entry string) contractapi.ContractView {
 	c.T.Helper()
-	return servertest.ReadOK[purchaseapi.ContractView](c.T, c.try(login, entry))
+	return servertest.ReadOK[contractapi.ContractView](c.T, c.try(login, entry))
 }
 
 func (c paidContract) list(login, query string) paymentsapi.PaymentList {
@@ -140,8 +140,8 @@ func TestAPaymentIsCheckedBeforeItIsMade(t *testing.T) {
 		return c.As(login).Do(http.MethodPost, "/contracts/"+c.id+"/check", plan)
 	}
 
-	assert.Empty(t, servertest.ReadOK[purchaseapi.PayeeCheck](t, check("street", paidAccount)).Findings)
-	found := servertest.ReadOK[purchaseapi.PayeeCheck](t, check("street", "6222000")).Findings
+	assert.Empty(t, servertest.ReadOK[contractapi.PayeeCheck](t, check("street", paidAccount)).Findings)
+	found := servertest.ReadOK[contractapi.PayeeCheck](t, check("street", "6222000")).Findings
 	require.Len(t, found, 1)
 	assert.Equal(t, "account", found[0].Field)
 	servertest.RefusedWith(t, check("director", paidAccount), 403, "contract.forbidden")

@@ -15,7 +15,7 @@ import (
 	"gongzhi/internal/purchases/contracts"
 	"gongzhi/internal/purchases/purchasestest"
 	"gongzhi/rules"
-	purchaseapi "gongzhi/server/purchases"
+	contractapi "gongzhi/server/purchases/contracts"
 	"gongzhi/server/servertest"
 )
 
@@ -27,9 +27,9 @@ const (
 // directContract registers a contract without a case, and returns its page and a function that writes to it.
 func directContract(
 	t *testing.T, w *servertest.World,
-) (purchaseapi.ContractView, func(login, body string) *httptest.ResponseRecorder) {
+) (contractapi.ContractView, func(login, body string) *httptest.ResponseRecorder) {
 	t.Helper()
-	v := servertest.Read[purchaseapi.ContractView](t, w.As("street").Do(http.MethodPost, "/contracts",
+	v := servertest.Read[contractapi.ContractView](t, w.As("street").Do(http.MethodPost, "/contracts",
 		purchasestest.ContractBody(t, map[string]any{"budget": 290_000_00})))
 	return v, func(login, body string) *httptest.ResponseRecorder {
 		return w.As(login).Do(http.MethodPost, "/contracts/"+v.ID+"/entries", body)
@@ -77,18 +77,18 @@ func TestContractWithoutCaseIsPaidAfterItsReview(t *testing.T) {
 			servertest.RefusedWith(t, write("street", payAll), 409, contracts.CodeSecond)
 			require.Equal(t, 4, write("street", confirm).Code/100)
 			require.Equal(t, 4, write(c.refused, confirm).Code/100)
-			require.True(t, servertest.Read[purchaseapi.ContractView](t,
+			require.True(t, servertest.Read[contractapi.ContractView](t,
 				w.As(c.reviewer).Do(http.MethodGet, "/contracts/"+v.ID, nil)).Lines[1].Review)
 
-			waiting := func(login string) []purchaseapi.ContractRow {
-				return servertest.Read[[]purchaseapi.ContractRow](t,
+			waiting := func(login string) []contractapi.ContractRow {
+				return servertest.Read[[]contractapi.ContractRow](t,
 					w.As(login).Do(http.MethodGet, "/contracts/reviews", nil))
 			}
 			require.Len(t, waiting(c.reviewer), 1)
 			require.Empty(t, waiting("street"))
 			require.Empty(t, waiting(c.refused))
 			require.Equal(t, "复核合同",
-				servertest.Read[purchaseapi.ContractView](t, write(c.reviewer, confirm)).Lines[0].What)
+				servertest.Read[contractapi.ContractView](t, write(c.reviewer, confirm)).Lines[0].What)
 			require.Empty(t, waiting(c.reviewer))
 			require.Equal(t, 200, write("street", payAll).Code)
 		})
@@ -103,14 +103,14 @@ func TestRejectedContractIsRegisteredAgain(t *testing.T) {
 	_, write := directContract(t, w)
 	require.Equal(t, 200, write("street", purchasestest.AcceptedAll).Code)
 
-	row := func() purchaseapi.ContractRow {
-		return servertest.Read[struct{ Items []purchaseapi.ContractRow }](t,
+	row := func() contractapi.ContractRow {
+		return servertest.Read[struct{ Items []contractapi.ContractRow }](t,
 			w.As("street").Do(http.MethodGet, "/contracts", nil)).Items[0]
 	}
 	require.False(t, row().Rejected)
 	require.NotZero(t, row().PayBy)
 
-	refused := servertest.Read[purchaseapi.ContractView](t,
+	refused := servertest.Read[contractapi.ContractView](t,
 		write("chief", `{"review":{"seq":1,"approved":false,"why":"没有上会"}}`))
 	require.True(t, refused.Rejected && refused.Stages[0].Refused && row().Rejected)
 	require.Zero(t, row().PayBy)
@@ -137,7 +137,7 @@ func TestSupplementWithoutCaseIsReviewedAndHeldToTheLimit(t *testing.T) {
 				fen)
 		}
 		servertest.RefusedWith(t, write("street", supplement(290_000_00)), 422, rules.CodeSupplement)
-		added := servertest.Read[purchaseapi.ContractView](t, write("street", supplement(100_00))).Lines[0]
+		added := servertest.Read[contractapi.ContractView](t, write("street", supplement(100_00))).Lines[0]
 		require.True(t, added.Pending)
 		require.Equal(t, 200,
 			write("street", strings.Replace(purchasestest.AcceptedAll, `"milestone":1`, `"milestone":2`, 1)).Code)
@@ -146,7 +146,7 @@ func TestSupplementWithoutCaseIsReviewedAndHeldToTheLimit(t *testing.T) {
 		servertest.RefusedWith(t, write("street", pay), 409, contracts.CodeSecond)
 		review := fmt.Sprintf(`{"review":{"seq":%d,"approved":%t,"why":"对照了纸质材料"}}`, added.Seq, approved)
 		require.Equal(t, 403, write("peer", review).Code)
-		require.Equal(t, "复核合同", servertest.Read[purchaseapi.ContractView](t, write("chief", review)).Lines[0].What)
+		require.Equal(t, "复核合同", servertest.Read[contractapi.ContractView](t, write("chief", review)).Lines[0].What)
 
 		if approved {
 			require.Equal(t, 200, write("street", pay).Code)
@@ -158,7 +158,7 @@ func TestSupplementWithoutCaseIsReviewedAndHeldToTheLimit(t *testing.T) {
 			return write("street", fmt.Sprintf(`{"undo":{"seq":%d,"why":"复核未通过"}}`, seq))
 		}
 		require.Equal(t, 200, undo(added.Seq+1).Code)
-		require.Equal(t, v.Accounts, servertest.Read[purchaseapi.ContractView](t, undo(added.Seq)).Accounts)
+		require.Equal(t, v.Accounts, servertest.Read[contractapi.ContractView](t, undo(added.Seq)).Accounts)
 	}
 }
 
@@ -169,7 +169,7 @@ func TestEarlyAcceptanceWithoutAReasonRaisesADoubt(t *testing.T) {
 		w := purchasestest.New(t)
 		w.Stock()
 		_, write := directContract(t, w)
-		line := servertest.Read[purchaseapi.ContractView](t,
+		line := servertest.Read[contractapi.ContractView](t,
 			write("street", strings.Replace(purchasestest.AcceptedAll, reason, why, 1))).Lines[0]
 		require.Contains(t, line.Text, "提前完成的情况："+why)
 		require.Equal(t, why != reason, strings.Contains(fmt.Sprint(line.Warnings), "未写明提前完成的情况"))
@@ -190,8 +190,8 @@ func TestProviderIsComparedWithEarlierContracts(t *testing.T) {
 		}))
 	}
 
-	line := func(number, name, code, why string) purchaseapi.ContractLine {
-		return servertest.Read[purchaseapi.ContractView](t, register(number, name, code, why)).Lines[0]
+	line := func(number, name, code, why string) contractapi.ContractLine {
+		return servertest.Read[contractapi.ContractView](t, register(number, name, code, why)).Lines[0]
 	}
 
 	explained := line("HT-2", "示例-甲", known.Code, "八月已经更名")
@@ -207,7 +207,7 @@ func TestTerminationWithoutAcceptanceStatesNoSettlement(t *testing.T) {
 	w := purchasestest.New(t)
 	w.Stock()
 	_, write := directContract(t, w)
-	v := servertest.Read[purchaseapi.ContractView](t,
+	v := servertest.Read[contractapi.ContractView](t,
 		write("street", `{"termination":{"ground":"refusal","day":"2026-09-20","why":"来函停业"}}`))
 	require.Contains(t, v.Lines[0].Text, "未履行的部分不再履行。")
 	require.NotContains(t, v.Lines[0].Text, "结算")

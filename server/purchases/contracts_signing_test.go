@@ -14,6 +14,7 @@ import (
 	"gongzhi/internal/purchases/purchasestest"
 	"gongzhi/internal/record"
 	purchaseapi "gongzhi/server/purchases"
+	contractapi "gongzhi/server/purchases/contracts"
 	"gongzhi/server/servertest"
 )
 
@@ -100,7 +101,7 @@ func TestAnIrregularSigningIsReviewedBeforeAnyPayment(t *testing.T) {
 				terms["signed"] = purchasestest.AContract("HT-1").Signed.AddDays(30)
 			}
 
-			v := servertest.Read[purchaseapi.ContractView](t,
+			v := servertest.Read[contractapi.ContractView](t,
 				w.As("street").Do(http.MethodPost, "/contracts", purchasestest.ContractBody(t, terms)))
 			require.Equal(t, c.says != "", v.Lines[0].Pending)
 			require.Equal(t, c.says == "", v.Lines[0].Demands == "")

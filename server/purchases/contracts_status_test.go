@@ -13,12 +13,13 @@ import (
 	"gongzhi/internal/purchases"
 	"gongzhi/internal/purchases/purchasestest"
 	purchaseapi "gongzhi/server/purchases"
+	"gongzhi/server/purchases/contracts"
 	"gongzhi/server/servertest"
 )
 
 func TestAPaymentOnTheFirstDayOfAnEndedHoldIsDoubted(t *testing.T) {
 	t.Parallel()
-	var request purchaseapi.ContractEntry
+	var request contracts.ContractEntry
 	require.NoError(t, json.Unmarshal([]byte(payAll), &request))
 	paid := request.Payment.Day
 
@@ -39,7 +40,7 @@ func TestAPaymentOnTheFirstDayOfAnEndedHoldIsDoubted(t *testing.T) {
 				}
 			})
 			terms := purchasestest.ContractBody(t, map[string]any{"case": "XW-ZR-2026-014"})
-			v := servertest.Read[purchaseapi.ContractView](t, w.As("street").Do(http.MethodPost, "/contracts", terms))
+			v := servertest.Read[contracts.ContractView](t, w.As("street").Do(http.MethodPost, "/contracts", terms))
 
 			path := "/contracts/" + v.ID + "/entries"
 			servertest.Expect(t, http.StatusOK, w.As("street").Do(http.MethodPost, path, purchasestest.AcceptedAll))
@@ -52,7 +53,7 @@ func TestAPaymentOnTheFirstDayOfAnEndedHoldIsDoubted(t *testing.T) {
 
 func TestAPaymentInsideAHoldThatIsEnteredLaterIsListedOnce(t *testing.T) {
 	t.Parallel()
-	var request purchaseapi.ContractEntry
+	var request contracts.ContractEntry
 	require.NoError(t, json.Unmarshal([]byte(payAll), &request))
 	const number = "XW-ZR-2026-014"
 	var holds purchases.Holds
@@ -63,7 +64,7 @@ func TestAPaymentInsideAHoldThatIsEnteredLaterIsListedOnce(t *testing.T) {
 		}
 	})
 	terms := purchasestest.ContractBody(t, map[string]any{"case": number})
-	v := servertest.Read[purchaseapi.ContractView](t, w.As("street").Do(http.MethodPost, "/contracts", terms))
+	v := servertest.Read[contracts.ContractView](t, w.As("street").Do(http.MethodPost, "/contracts", terms))
 	for _, entry := range []string{purchasestest.AcceptedAll, payAll} {
 		servertest.Expect(t, http.StatusOK, w.As("street").Do(http.MethodPost, "/contracts/"+v.ID+"/entries", entry))
 	}

@@ -18,7 +18,7 @@ import (
 	"gongzhi/internal/purchases/purchasestest"
 	"gongzhi/internal/record"
 	"gongzhi/rules"
-	purchaseapi "gongzhi/server/purchases"
+	contractapi "gongzhi/server/purchases/contracts"
 	"gongzhi/server/servertest"
 )
 
@@ -70,8 +70,8 @@ func TestContractFromPage(t *testing.T) {
 
 	purchasestest.Confirm(world, id)
 	work := `{"work":{"milestone":1,"community":"0101","day":"2026-09-01","people":30,"text":"助餐 30 份"}}`
-	v := servertest.Read[purchaseapi.ContractView](t, write("director", work))
-	require.Equal(t, purchaseapi.ContractRights{Serve: true}, v.May)
+	v := servertest.Read[contractapi.ContractView](t, write("director", work))
+	require.Equal(t, contractapi.ContractRights{Serve: true}, v.May)
 	require.Equal(t, "示例-郑八", v.Lines[0].By)
 	require.Contains(t, v.Lines[0].Text, "槐荫社区")
 	servertest.RefusedWith(t, write("director", purchasestest.AcceptedAll), 403, "contract.forbidden")
@@ -79,7 +79,7 @@ func TestContractFromPage(t *testing.T) {
 	servertest.RefusedWith(t, write("street", `{}`), 422, contracts.CodeEntry)
 	servertest.RefusedWith(t, write("street", `{"undo":{"seq":1,"why":"错"},`+work[1:]), 422, contracts.CodeEntry)
 
-	v = servertest.Read[purchaseapi.ContractView](t, write("street", purchasestest.AcceptedAll))
+	v = servertest.Read[contractapi.ContractView](t, write("street", purchasestest.AcceptedAll))
 	require.Equal(t, "2026-10-20", v.Stages[0].PayBy.String(), "thirty days")
 	p = servertest.RefusedWith(t,
 		write("street", `{"payment":{"milestone":1,"fen":1000001,"day":"2026-09-21","voucher":"P1"}}`),
@@ -95,27 +95,27 @@ func TestContractFromPage(t *testing.T) {
 	}
 	servertest.RefusedWith(t, write("street", pay), 409, contracts.CodeTwice)
 
-	v = servertest.Read[purchaseapi.ContractView](t, world.As("auditor").Do(http.MethodGet, "/contracts/"+id, nil))
-	require.Equal(t, purchaseapi.ContractRights{}, v.May)
+	v = servertest.Read[contractapi.ContractView](t, world.As("auditor").Do(http.MethodGet, "/contracts/"+id, nil))
+	require.Equal(t, contractapi.ContractRights{}, v.May)
 	require.Len(t, v.Lines, 5)
 	sum := int64(0)
 	for _, a := range v.Accounts {
 		sum += a.Fen
 	}
 	require.Zero(t, sum)
-	require.Equal(t, []purchaseapi.ContractYear{{Year: 2026, Granted: 1_000_000, Paid: 1_000_000}}, v.Years)
-	list := servertest.Read[record.Page[purchaseapi.ContractRow]](t,
+	require.Equal(t, []contractapi.ContractYear{{Year: 2026, Granted: 1_000_000, Paid: 1_000_000}}, v.Years)
+	list := servertest.Read[record.Page[contractapi.ContractRow]](t,
 		world.As("director").Do(http.MethodGet, "/contracts", nil))
 	require.Len(t, list.Items, 1)
 	require.Empty(t, list.Next)
-	require.Empty(t, servertest.Read[record.Page[purchaseapi.ContractRow]](t,
+	require.Empty(t, servertest.Read[record.Page[contractapi.ContractRow]](t,
 		world.As("street2").Do(http.MethodGet, "/contracts", nil)).Items)
 	require.Len(t,
-		servertest.Read[record.Page[purchaseapi.ContractRow]](t,
+		servertest.Read[record.Page[contractapi.ContractRow]](t,
 			world.As("auditor").Do(http.MethodGet, "/contracts?unit=0101", nil)).Items,
 		1,
 	)
-	require.Empty(t, servertest.Read[record.Page[purchaseapi.ContractRow]](t,
+	require.Empty(t, servertest.Read[record.Page[contractapi.ContractRow]](t,
 		world.As("auditor").Do(http.MethodGet, "/contracts?unit=XW-02", nil)).Items)
 }
 
@@ -155,8 +155,8 @@ func TestAwaitedContracts(t *testing.T) {
 	t.Parallel()
 	w := buyingWorld(t)
 	number := "XW-ZR-2026-014"
-	awaited := func(login string) []purchaseapi.ContractAwaited {
-		return servertest.Read[[]purchaseapi.ContractAwaited](t,
+	awaited := func(login string) []contractapi.ContractAwaited {
+		return servertest.Read[[]contractapi.ContractAwaited](t,
 			w.As(login).Do(http.MethodGet, "/contracts/awaited", nil))
 	}
 	list := awaited("street")
@@ -189,7 +189,7 @@ func TestAwaitedContracts(t *testing.T) {
 		"金额为 10,000.00 元")
 	bond := map[string]any{"case": number, "bonds": []any{map[string]any{"kind": "bid", "fen": 100}}}
 	require.Contains(t, servertest.RefusedWith(t, register(bond), 422, contracts.CodePurchase).Detail, "投标保证金")
-	made := servertest.Read[purchaseapi.ContractView](t, register(map[string]any{"case": number}))
+	made := servertest.Read[contractapi.ContractView](t, register(map[string]any{"case": number}))
 	servertest.RefusedWith(t, register(map[string]any{"case": number, "number": "HT-2"}), 409, contracts.CodePurchase)
 	require.Empty(t, awaited("street"))
 	require.Equal(t, &cases.CaseContract{ID: made.ID}, of("auditor"))
@@ -200,7 +200,7 @@ func TestAwaitedContracts(t *testing.T) {
 	require.NotContains(t, made.Dues[0].What, "被撤销")
 	purchasestest.Hook(w, w.Kind.Kind, func(h *purchases.Hooks) { h.SignedContract = signedAnew })
 	require.Contains(t,
-		servertest.Read[purchaseapi.ContractView](t,
+		servertest.Read[contractapi.ContractView](t,
 			w.As("street").Do(http.MethodGet, "/contracts/"+made.ID, nil)).Dues[0].What,
 		"被撤销，请作废登记",
 	)
@@ -217,7 +217,7 @@ func TestAwaitedContracts_NameAnUnreadablePurchase(t *testing.T) {
 	})
 
 	reply := w.As("street").Do(http.MethodGet, "/contracts/awaited", nil)
-	list := servertest.Read[[]purchaseapi.ContractAwaited](t, reply)
+	list := servertest.Read[[]contractapi.ContractAwaited](t, reply)
 	require.Len(t, list, 1)
 	require.True(t, list[0].Unreadable)
 }
@@ -230,7 +230,7 @@ func TestAwaitedContracts_AreReadBeyondTheFirstPage(t *testing.T) {
 		w.FileCase(c)
 	}
 	require.Len(t,
-		servertest.Read[[]purchaseapi.ContractAwaited](t, w.As("street").Do(http.MethodGet, "/contracts/awaited", nil)),
+		servertest.Read[[]contractapi.ContractAwaited](t, w.As("street").Do(http.MethodGet, "/contracts/awaited", nil)),
 		201,
 	)
 }
@@ -248,7 +248,7 @@ func TestContractWithoutCase(t *testing.T) {
 	w.Hires("chief", "示例-邵街", "XW-01", procedure.StreetHead)
 	requireBarred := func(registered *httptest.ResponseRecorder, code, words string) {
 		t.Helper()
-		v := servertest.Read[purchaseapi.ContractView](t, registered)
+		v := servertest.Read[contractapi.ContractView](t, registered)
 		require.Contains(t, v.Lines[0].Demands, words)
 		path := "/contracts/" + v.ID + "/entries"
 		servertest.RefusedWith(t, w.As("chief").Do(http.MethodPost, path, confirm), 409, code)
@@ -259,17 +259,17 @@ func TestContractWithoutCase(t *testing.T) {
 
 	requireBarred(register(servertest.NewKey(), "HT-1", 5_000_000_00), rules.CodePurchaseChannel, "须公开招标")
 	key := servertest.NewKey()
-	id := servertest.Read[purchaseapi.ContractView](t, register(key, "HT-1", 290_000_00)).ID
-	require.Equal(t, id, servertest.Read[purchaseapi.ContractView](t, register(key, "HT-1", 290_000_00)).ID,
+	id := servertest.Read[contractapi.ContractView](t, register(key, "HT-1", 290_000_00)).ID
+	require.Equal(t, id, servertest.Read[contractapi.ContractView](t, register(key, "HT-1", 290_000_00)).ID,
 		"sent twice, it does not count against itself")
 	requireBarred(register(servertest.NewKey(), "HT-2", 290_000_00), rules.CodePurchaseSplit, "HT-1")
 
-	v := servertest.Read[purchaseapi.ContractView](t, w.As("street").Do(http.MethodPost, "/contracts/"+id+"/entries",
+	v := servertest.Read[contractapi.ContractView](t, w.As("street").Do(http.MethodPost, "/contracts/"+id+"/entries",
 		`{"termination":{"ground":"refusal","day":"2026-09-20","why":"来函停业"}}`))
 	require.Equal(t, "2026-10-20", v.Termination.PayBy.String())
 	require.Equal(t, int64(10_000_00), v.Freed)
 	require.False(t, v.Terminable)
-	next := servertest.Read[purchaseapi.ContractView](t, register(servertest.NewKey(), "HT-2", 290_000_00))
+	next := servertest.Read[contractapi.ContractView](t, register(servertest.NewKey(), "HT-2", 290_000_00))
 	require.Empty(t, next.Lines[0].Warnings)
 }
 
@@ -302,9 +302,9 @@ func TestContractsOfAMergedStreetCount(t *testing.T) {
 		}
 
 		w.Hires("east", "示例-东一", "XW-09", procedure.StreetOffice)
-		require.NotEmpty(t, servertest.Read[purchaseapi.ContractView](t, register("east", "HT-1", "0901")).ID)
+		require.NotEmpty(t, servertest.Read[contractapi.ContractView](t, register("east", "HT-1", "0901")).ID)
 		if !merge {
-			second := servertest.Read[purchaseapi.ContractView](t, register("street", "HT-2", "0101"))
+			second := servertest.Read[contractapi.ContractView](t, register("street", "HT-2", "0101"))
 			require.NotContains(t, second.Lines[0].Demands, "HT-1")
 			continue
 		}
@@ -312,7 +312,7 @@ func TestContractsOfAMergedStreetCount(t *testing.T) {
 		_, err := w.Store.Reorganise(t.Context(), record.Reorganisation{Unit: "XW-09", To: "XW-01", Merge: true})
 		require.NoError(t, err)
 		w.App.Access.InvalidateCache()
-		second := servertest.Read[purchaseapi.ContractView](t, register("street", "HT-2", "0101"))
+		second := servertest.Read[contractapi.ContractView](t, register("street", "HT-2", "0101"))
 		require.Contains(t, second.Lines[0].Demands, "HT-1")
 	}
 }
@@ -333,7 +333,7 @@ func TestContractUnderAnothersCode(t *testing.T) {
 			"renamed":  "上次写错了",
 			"provider": contracts.Provider{Name: name, Code: code},
 		})
-		return len(servertest.Read[purchaseapi.ContractView](t,
+		return len(servertest.Read[contractapi.ContractView](t,
 			w.As("street").Do(http.MethodPost, "/contracts", body)).Lines[0].Warnings) > 0
 	}
 	require.False(t, doubted("HT-1", "示例-暖阳服务"), "anybody can open an account")
@@ -357,7 +357,7 @@ func TestGrantFromPage(t *testing.T) {
 	t.Parallel()
 	w := purchasestest.New(t)
 	w.Stock()
-	v := servertest.Read[purchaseapi.ContractView](t, w.As("street").Do(http.MethodPost, "/contracts",
+	v := servertest.Read[contractapi.ContractView](t, w.As("street").Do(http.MethodPost, "/contracts",
 		purchasestest.ContractBody(t, map[string]any{"channel": "grant"})))
 	require.True(t, v.Settles)
 
@@ -369,13 +369,13 @@ func TestGrantFromPage(t *testing.T) {
 	require.Equal(t, 200, write(purchasestest.AcceptedAll).Code)
 	require.Equal(t, 200, write(`{"payment":{"milestone":1,"fen":1000000,"day":"2026-09-20","voucher":"P1"}}`).Code)
 
-	v = servertest.Read[purchaseapi.ContractView](t,
+	v = servertest.Read[contractapi.ContractView](t,
 		write(`{"settlement":{"spent":900000,"day":"2026-09-20","text":"核减餐费"}}`))
 	require.False(t, v.Settles)
 	require.Equal(t, int64(100_000), v.Back)
 	require.Contains(t, v.Dues, contracts.Due{Day: "2026-10-20", What: "收回结余 1,000.00 元"}, "thirty days")
 
-	v = servertest.Read[purchaseapi.ContractView](t,
+	v = servertest.Read[contractapi.ContractView](t,
 		write(`{"return":{"fen":100000,"day":"2026-09-21","voucher":"T1"}}`))
 	require.Zero(t, v.Back)
 }

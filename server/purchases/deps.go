@@ -23,6 +23,9 @@ import (
 	"gongzhi/internal/spreadsheet"
 	"gongzhi/server/auth"
 	"gongzhi/server/module"
+	contractapi "gongzhi/server/purchases/contracts"
+	"gongzhi/server/purchases/suppliers"
+	"gongzhi/server/purchases/tenders"
 	"gongzhi/server/rest"
 )
 
@@ -36,7 +39,7 @@ type Deps struct {
 	Bidding    bidding.Safe
 	Contracts  contracts.Store
 	Placements placement.Store
-	Outbox     Outbox
+	Outbox     suppliers.Outbox
 	// TableAnswers remembers what the columns of imported schedules mean.
 	TableAnswers spreadsheet.Memory
 	// Committees stores the links and marks of committee members. PublicURL is the base of these links and of the
@@ -55,9 +58,9 @@ type Deps struct {
 // Service joins the services of tenders, suppliers and contracts, and serves what needs several of them.
 type Service struct {
 	Deps
-	Tenders   *TenderService
-	Suppliers *SupplierService
-	Ledger    *ContractService
+	Tenders   *tenders.TenderService
+	Suppliers *suppliers.SupplierService
+	Ledger    *contractapi.ContractService
 
 	requiredNotices casecache.Cache[[]record.Notice] // keyed by case number, until the case's next event
 }
@@ -65,7 +68,7 @@ type Service struct {
 // New returns the service.
 func New(d Deps) *Service {
 	s := &Service{Deps: d}
-	s.Tenders = &TenderService{
+	s.Tenders = &tenders.TenderService{
 		Access:     d.Access,
 		Cases:      d.Cases,
 		Hooks:      d.Hooks,
@@ -80,7 +83,7 @@ func New(d Deps) *Service {
 		Logger:     d.Logger,
 	}
 
-	s.Suppliers = &SupplierService{
+	s.Suppliers = &suppliers.SupplierService{
 		Access:          d.Access,
 		Cases:           d.Cases,
 		Hooks:           d.Hooks,
@@ -98,7 +101,7 @@ func New(d Deps) *Service {
 		RunInBackground: func(f func()) { go f() },
 	}
 
-	s.Ledger = &ContractService{
+	s.Ledger = &contractapi.ContractService{
 		Access:       d.Access,
 		Cases:        d.Cases,
 		Hooks:        d.Hooks,
@@ -120,15 +123,15 @@ func New(d Deps) *Service {
 // hooks into cases.
 func (s *Service) Module() module.Module {
 	return module.Module{
-		Name:         ModuleName,
+		Name:         suppliers.ModuleName,
 		Duties:       s.dutySources(),
 		Payments:     []payments.Source{s.Ledger.Payments()},
 		Routes:       s.routes(),
 		SendExternal: s.Suppliers.SendMessage,
 		Documents:    s.Tenders.DocumentSource().Kinds(),
 		Pages: []rest.Page{
-			{Name: "supplier", Prefix: SuppliersPath, Handler: s.Suppliers.Pages()},
-			{Name: "expert", Prefix: ExpertsPath, Handler: s.Tenders.ExpertPages()},
+			{Name: "supplier", Prefix: tenders.SuppliersPath, Handler: s.Suppliers.Pages()},
+			{Name: "expert", Prefix: tenders.ExpertsPath, Handler: s.Tenders.ExpertPages()},
 		},
 		Schemas: rest.Schemas{
 			Prefixes: map[string]string{
@@ -157,7 +160,7 @@ func (s *Service) Module() module.Module {
 		},
 		Topic: record.Topic{Title: "购买服务"},
 		Menu: func(role procedure.Role) []string {
-			readers := slices.Concat(ServiceRecordRoles, procedure.FinanceRoles(), access.DistrictRoles,
+			readers := slices.Concat(contractapi.ServiceRecordRoles, procedure.FinanceRoles(), access.DistrictRoles,
 				[]procedure.Role{procedure.StreetHead, procedure.UnitReader, procedure.PurchaseOffice})
 			return module.MenuEntry("contracts", slices.Contains(readers, role))
 		},
@@ -166,7 +169,7 @@ func (s *Service) Module() module.Module {
 
 // Reader is the part of the store that the module reads.
 type Reader interface {
-	TenderReader
-	SupplierReader
-	ContractReader
+	tenders.TenderReader
+	suppliers.SupplierReader
+	contractapi.ContractReader
 }

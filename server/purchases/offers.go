@@ -9,6 +9,8 @@ import (
 	"gongzhi/internal/purchases"
 	"gongzhi/internal/purchases/bidding"
 	"gongzhi/internal/slicex"
+	"gongzhi/server/purchases/suppliers"
+	"gongzhi/server/purchases/tenders"
 	"gongzhi/server/rest"
 )
 
@@ -17,18 +19,18 @@ import (
 
 // CaseOffers lists the offers submitted for a purchase. Until they are opened, even their number is secret.
 type CaseOffers struct {
-	State  string        `json:"state" enum:"none,sealed,open" doc:"the state of the offers; none: suppliers were not invited, or the session does not open offers"`
-	Until  *time.Time    `json:"until,omitempty" doc:"the time from which offers can be opened"`
-	Offers []OpenedOffer `json:"offers" doc:"the opened offers, in the order in which they came"`
-	Round  int           `json:"round" doc:"the number of the round of offers, from 1; 0: suppliers were not invited"`
-	Rounds int           `json:"rounds" doc:"the number of times that suppliers were invited"`
-	Former []FormerOffer `json:"former,omitempty" doc:"the offers that were replaced or taken back before the opening"`
-	Resets []OpenedReset `json:"resets,omitempty" doc:"the resets of suppliers' passwords before the deadline"`
+	State  string                  `json:"state" enum:"none,sealed,open" doc:"the state of the offers; none: suppliers were not invited, or the session does not open offers"`
+	Until  *time.Time              `json:"until,omitempty" doc:"the time from which offers can be opened"`
+	Offers []OpenedOffer           `json:"offers" doc:"the opened offers, in the order in which they came"`
+	Round  int                     `json:"round" doc:"the number of the round of offers, from 1; 0: suppliers were not invited"`
+	Rounds int                     `json:"rounds" doc:"the number of times that suppliers were invited"`
+	Former []FormerOffer           `json:"former,omitempty" doc:"the offers that were replaced or taken back before the opening"`
+	Resets []suppliers.OpenedReset `json:"resets,omitempty" doc:"the resets of suppliers' passwords before the deadline"`
 
 	Withheld []string `json:"withheld,omitempty" doc:"the online bidders of a tender that has too few offers to be opened; only with the state sealed"`
 
-	Negotiated bool              `json:"negotiated,omitempty" doc:"the buyer can call for final prices"`
-	Finals     []FinalPriceRound `json:"finals,omitempty"`
+	Negotiated bool                      `json:"negotiated,omitempty" doc:"the buyer can call for final prices"`
+	Finals     []tenders.FinalPriceRound `json:"finals,omitempty"`
 }
 
 // FormerOffer is an offer that was replaced or withdrawn before the opening. Its content is never disclosed.
@@ -103,8 +105,8 @@ func (s *Service) getCaseOffers(ctx context.Context, in *offersInput) (*rest.Rep
 		offers.Resets, afterReset = append(offers.Resets, resets...), append(afterReset, prints...)
 	}
 
-	bidders := slicex.Map(opened.Offers, func(o RoundOffer) string { return o.Supplier.ID })
-	var known Dealings
+	bidders := slicex.Map(opened.Offers, func(o tenders.RoundOffer) string { return o.Supplier.ID })
+	var known suppliers.Dealings
 	if len(bidders) > 0 {
 		cases.NoteReading(ctx, opened.Case, cases.ReadsPrivateFields)
 		if known, err = s.Suppliers.UnitDealings(ctx, opened.Case.Unit, bidders...); err != nil {

@@ -11,7 +11,7 @@ import (
 
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/purchases/purchasestest"
-	"gongzhi/server/purchases"
+	"gongzhi/server/purchases/suppliers"
 )
 
 func TestASuppliersSessionEnds(t *testing.T) {
@@ -21,7 +21,7 @@ func TestASuppliersSessionEnds(t *testing.T) {
 		return b.Send(http.MethodGet, "/gys/unit", "", "").Code == http.StatusOK
 	}
 	idle, other := m.Registers(purchasestest.Sunny), m.Registers(near)
-	m.After(purchases.SupplierIdle - time.Second)
+	m.After(suppliers.SupplierIdle - time.Second)
 	require.True(t, in(other))
 	m.After(time.Second)
 	require.False(t, in(idle))
@@ -51,9 +51,9 @@ func TestTooManySuppliersFromOnePlace(t *testing.T) {
 	m := newMarket(t)
 	sendsMail(m)
 	for _, path := range []string{"/gys/register", "/gys/password"} {
-		for n := range purchases.MaxRegistered + 1 {
+		for n := range suppliers.MaxRegistered + 1 {
 			r := (&purchasestest.Browser{M: m}).Post(path, purchasestest.Registration(purchasestest.Sunny))
-			require.Equal(t, n == purchases.MaxRegistered, r.Code == http.StatusTooManyRequests, "%s, %d", path, n)
+			require.Equal(t, n == suppliers.MaxRegistered, r.Code == http.StatusTooManyRequests, "%s, %d", path, n)
 		}
 	}
 }

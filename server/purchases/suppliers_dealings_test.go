@@ -30,7 +30,7 @@ func TestRejectingAMandateRevealsNoBidder(t *testing.T) {
 			require.Equal(t, http.StatusSeeOther, b.Offers("5", "服务").Code)
 			m.Opens()
 
-			who := suppliers(m, "street")[0]
+			who := listSuppliers(m, "street")[0]
 			for i, step := range strings.Fields(steps) {
 				m.At(m.App.Clock.Now().Add(time.Minute))
 				switch step {
@@ -48,7 +48,7 @@ func TestRejectingAMandateRevealsNoBidder(t *testing.T) {
 				}
 			}
 
-			require.Equal(t, shown, suppliers(m, "street")[0].Mandate.ID != who.Mandate.ID)
+			require.Equal(t, shown, listSuppliers(m, "street")[0].Mandate.ID != who.Mandate.ID)
 		})
 	}
 }
@@ -60,15 +60,15 @@ func TestADeputyKnowsOnlyTheSuppliersOfCasesThatAreHandedOver(t *testing.T) {
 	m.Opens()
 	m.Delegates(servertest.Delegation("g1", "street", "street2"))
 
-	who := suppliers(m, "street")[0]
+	who := listSuppliers(m, "street")[0]
 	mandate := "/suppliers/" + who.ID + "/mandates/" + who.Mandate.ID
-	require.Empty(t, suppliers(m, "street2"))
+	require.Empty(t, listSuppliers(m, "street2"))
 	servertest.Expect(t, http.StatusNotFound, m.As("street2").Do(http.MethodGet, mandate, nil))
 
 	task := servertest.SampleTask()
 	task.Task, task.Holder = purchasestest.Bought+".90", procedure.Holder{Unit: "XW-01", Role: procedure.StreetOffice}
 	m.OpenTask(purchasestest.Bought, task)
-	require.Len(t, suppliers(m, "street2"), 1)
+	require.Len(t, listSuppliers(m, "street2"), 1)
 	servertest.Expect(t, http.StatusOK, m.As("street2").Do(http.MethodGet, mandate, nil))
 }
 
@@ -83,8 +83,8 @@ func TestAnUnreadableTenderStopsOnlyWhatDependsOnIt(t *testing.T) {
 
 	require.Equal(t, http.StatusSeeOther, firm.Sends("/gys/unit", nil, "授权.txt:新的委托").Code)
 	require.Zero(t, m.Rows("outbox WHERE source LIKE 'mandate.%'"), "the tender may be sealed")
-	require.Nil(t, suppliers(m, "street")[0].Mandate)
-	require.Empty(t, suppliers(m, "street2"))
+	require.Nil(t, listSuppliers(m, "street")[0].Mandate)
+	require.Empty(t, listSuppliers(m, "street2"))
 
 	m.Exec("DELETE FROM supplier_letters") // only an opened offer could be a dealing now
 	refused := confirms(m, "inspector", asksReset(m, "street2", purchasestest.Sunny))

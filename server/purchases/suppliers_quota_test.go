@@ -14,6 +14,7 @@ import (
 	"gongzhi/internal/purchases/bidding"
 	"gongzhi/internal/purchases/purchasestest"
 	purchaseapi "gongzhi/server/purchases"
+	"gongzhi/server/purchases/suppliers"
 	"gongzhi/server/rest"
 	"gongzhi/server/servertest"
 )
@@ -143,11 +144,11 @@ func TestLetterQuotaOfAPurchase(t *testing.T) {
 func TestRegistrationsInADay(t *testing.T) {
 	t.Parallel()
 	m := newMarket(t)
-	for n := range purchaseapi.MaxRegisteredDaily + 1 {
-		if n%purchaseapi.MaxRegistered == 0 {
+	for n := range suppliers.MaxRegisteredDaily + 1 {
+		if n%suppliers.MaxRegistered == 0 {
 			m.After(time.Hour)
 		}
 		r := (&purchasestest.Browser{M: m}).Post("/gys/register", purchasestest.Registration(purchasestest.Sunny))
-		require.Equal(t, n == purchaseapi.MaxRegisteredDaily, r.Code == http.StatusTooManyRequests, n)
+		require.Equal(t, n == suppliers.MaxRegisteredDaily, r.Code == http.StatusTooManyRequests, n)
 	}
 }

@@ -9,7 +9,7 @@ import (
 
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/purchases/purchasestest"
-	"gongzhi/server/purchases"
+	"gongzhi/server/purchases/suppliers"
 	"gongzhi/server/servertest"
 )
 
@@ -23,12 +23,12 @@ func TestSecondPersonOfAResetIsTold(t *testing.T) {
 		return m.Number("SELECT count(*) FROM outbox o JOIN posts p ON p.unit = o.unit AND p.role = o.role WHERE o.source LIKE 'reset.%' AND p.user_id = '" +
 			login + "'")
 	}
-	asks := func() purchases.ResetCode {
+	asks := func() suppliers.ResetCode {
 		m.After(time.Second)
 		return asksReset(m, "street", purchasestest.Sunny)
 	}
-	latest := func(login string) purchases.SupplierReset {
-		return servertest.Read[[]purchases.SupplierReset](t,
+	latest := func(login string) suppliers.SupplierReset {
+		return servertest.Read[[]suppliers.SupplierReset](t,
 			m.As(login).Do(http.MethodGet, "/supplier-resets", nil))[0]
 	}
 	require.Equal(t, http.StatusSeeOther, m.Registers(purchasestest.Sunny).Writes("question", "几点开标？").Code)

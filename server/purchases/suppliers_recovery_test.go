@@ -13,7 +13,7 @@ import (
 	"gongzhi/internal/purchases"
 	"gongzhi/internal/purchases/bidding"
 	"gongzhi/internal/purchases/purchasestest"
-	purchaseapi "gongzhi/server/purchases"
+	"gongzhi/server/purchases/suppliers"
 	"gongzhi/server/servertest"
 )
 
@@ -29,18 +29,18 @@ func reopens(m purchasestest.Market, from time.Time) {
 	m.Touch(purchasestest.Bought)
 }
 
-func suppliers(m purchasestest.Market, login string) []purchaseapi.KnownSupplier {
+func listSuppliers(m purchasestest.Market, login string) []suppliers.KnownSupplier {
 	m.T.Helper()
-	return servertest.Read[[]purchaseapi.KnownSupplier](m.T, m.As(login).Do(http.MethodGet, "/suppliers", nil))
+	return servertest.Read[[]suppliers.KnownSupplier](m.T, m.As(login).Do(http.MethodGet, "/suppliers", nil))
 }
 
-func asksReset(m purchasestest.Market, login, code string) purchaseapi.ResetCode {
+func asksReset(m purchasestest.Market, login, code string) suppliers.ResetCode {
 	m.T.Helper()
-	return servertest.Read[purchaseapi.ResetCode](m.T,
+	return servertest.Read[suppliers.ResetCode](m.T,
 		m.As(login).Do(http.MethodPost, "/supplier-resets", map[string]string{"code": code}))
 }
 
-func confirms(m purchasestest.Market, login string, asked purchaseapi.ResetCode) *httptest.ResponseRecorder {
+func confirms(m purchasestest.Market, login string, asked suppliers.ResetCode) *httptest.ResponseRecorder {
 	return m.As(login).Do(http.MethodPost, "/supplier-resets/"+asked.ID, `{"confirmed":true}`)
 }
 
@@ -68,12 +68,12 @@ func TestResetNeedsASecondPerson(t *testing.T) {
 	require.Equal(t, http.StatusSeeOther, firm.Writes("question", "几点开标？").Code)
 	require.Equal(t, http.StatusSeeOther, firm.Offers("876543", "服务").Code)
 	market.After(time.Minute)
-	path := "/suppliers/" + suppliers(market, "street")[0].ID + "/reset"
+	path := "/suppliers/" + listSuppliers(market, "street")[0].ID + "/reset"
 	servertest.RefusedWith(t, market.As("street2").Do(http.MethodPost, path, nil), 404, bidding.CodeSupplier)
 	servertest.RefusedWith(t, confirms(market, "inspector", asksReset(market, "street2", purchasestest.Sunny)), 409,
 		bidding.CodeArea)
 
-	asked := servertest.Read[purchaseapi.ResetCode](t, market.As("street").Do(http.MethodPost, path, nil))
+	asked := servertest.Read[suppliers.ResetCode](t, market.As("street").Do(http.MethodPost, path, nil))
 	holder := &purchasestest.Browser{M: market}
 	renews := func() *httptest.ResponseRecorder {
 		return holder.Post("/gys/password/new", renewal(purchasestest.Sunny, asked.Code, newPassword))
@@ -135,7 +135,7 @@ func TestResetOfANewcomer(t *testing.T) {
 	asked := asksReset(m, "street", purchasestest.Sunny)
 	nobody := asksReset(m, "street", near)
 	for _, login := range []string{"street", "member"} {
-		list := servertest.Read[[]purchaseapi.SupplierReset](t, m.As(login).Do(http.MethodGet, "/supplier-resets", nil))
+		list := servertest.Read[[]suppliers.SupplierReset](t, m.As(login).Do(http.MethodGet, "/supplier-resets", nil))
 		require.Len(t, list, 3)
 		for _, r := range list {
 			require.Empty(t, r.Name, "the street does not learn who has an account")
@@ -160,7 +160,7 @@ func TestBuyerLearnsNoBidder(t *testing.T) {
 	known := m.Registers(purchasestest.Sunny)
 	require.Equal(t, http.StatusSeeOther, known.Offers("5", "服务").Code)
 	m.Opens()
-	who := suppliers(m, "street")[0]
+	who := listSuppliers(m, "street")[0]
 	verdict := "/suppliers/" + who.ID + "/mandates/" + who.Mandate.ID
 	servertest.RefusedWith(t, m.As("street2").Do(http.MethodPost, verdict, `{"confirmed":false,"why":"不符"}`), 404,
 		bidding.CodeSupplier)
@@ -191,9 +191,9 @@ func TestBuyerLearnsNoBidder(t *testing.T) {
 
 	m.Tender.Rounds[1].Opened, m.Tender.Rounds[1].Taking = true, false
 	m.Touch(purchasestest.Bought)
-	after := suppliers(m, "street")
+	after := listSuppliers(m, "street")
 	require.Equal(t, []bidding.Trust{bidding.Waiting, bidding.Waiting}, []bidding.Trust{after[0].Trust, after[1].Trust})
-	require.Empty(t, suppliers(m, "street2"))
+	require.Empty(t, listSuppliers(m, "street2"))
 }
 
 func TestResetNeedsTwoPeopleNotTwoAccounts(t *testing.T) {

@@ -22,6 +22,8 @@ import (
 	"gongzhi/internal/purchases/purchasestest"
 	"gongzhi/server/auth"
 	purchaseapi "gongzhi/server/purchases"
+	"gongzhi/server/purchases/suppliers"
+	"gongzhi/server/purchases/tenders"
 	"gongzhi/server/rest"
 	"gongzhi/server/servertest"
 )
@@ -215,7 +217,7 @@ func TestSupplierSessions(t *testing.T) {
 	servertest.RefusedWith(t, official.Do(http.MethodGet, "/tasks", nil), 401, "auth.signed_out")
 	refuses(
 		t,
-		(&purchasestest.Browser{M: m, Cookie: purchaseapi.PlainSupplierCookie + "=" + officials}).Offers("5", "服务"),
+		(&purchasestest.Browser{M: m, Cookie: suppliers.PlainSupplierCookie + "=" + officials}).Offers("5", "服务"),
 		401,
 		"尚未登录",
 	)
@@ -283,9 +285,9 @@ func TestRegisterRefusals(t *testing.T) {
 	}
 }
 
-func letters(m purchasestest.Market, login string) []purchaseapi.SupplierLetter {
+func letters(m purchasestest.Market, login string) []tenders.SupplierLetter {
 	m.T.Helper()
-	return servertest.Read[[]purchaseapi.SupplierLetter](m.T,
+	return servertest.Read[[]tenders.SupplierLetter](m.T,
 		m.As(login).Do(http.MethodGet, "/cases/"+purchasestest.Bought+"/letters", nil))
 }
 

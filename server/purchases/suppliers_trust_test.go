@@ -16,6 +16,7 @@ import (
 	"gongzhi/internal/purchases/bidding"
 	"gongzhi/internal/purchases/purchasestest"
 	purchaseapi "gongzhi/server/purchases"
+	"gongzhi/server/purchases/suppliers"
 	"gongzhi/server/servertest"
 )
 
@@ -78,13 +79,13 @@ func TestForgottenPassword(t *testing.T) {
 	asks(purchasestest.Sunny)
 	code = regexp.MustCompile(`[A-Z2-7]{4}-[A-Z2-7]{4}-[A-Z2-7]{4}`).FindString((*sent)[1].Text)
 	unlock := m.Lock()
-	m.Now = m.Now.Add(purchaseapi.SentCodeLifetime)
+	m.Now = m.Now.Add(suppliers.SentCodeLifetime)
 	unlock()
 	refuses(t, b.Post("/gys/password/new", renewal(purchasestest.Sunny, code, fresh)), 401, "过期")
 	for range 5 {
 		asks(purchasestest.Sunny)
 	}
-	require.Len(t, *sent, 2+purchaseapi.MaxSentCodes, "nobody floods a mailbox")
+	require.Len(t, *sent, 2+suppliers.MaxSentCodes, "nobody floods a mailbox")
 }
 
 // TestMandateFromPage: an offer needs a mandate, which the buyer reviews after the opening. A rejection bars
@@ -103,14 +104,14 @@ func TestMandateFromPage(t *testing.T) {
 	require.Equal(t, http.StatusSeeOther, b.Offers("5", "服务").Code)
 	m.Opens()
 
-	who := servertest.Read[[]purchaseapi.KnownSupplier](t, m.As("street").Do(http.MethodGet, "/suppliers", nil))[0]
+	who := servertest.Read[[]suppliers.KnownSupplier](t, m.As("street").Do(http.MethodGet, "/suppliers", nil))[0]
 	require.Equal(t, bidding.Waiting, who.Trust)
 	path := "/suppliers/" + who.ID + "/mandates/" + who.Mandate.ID
 	require.Equal(t, "委托", m.As("street").Do(http.MethodGet, path, nil).Body.String())
 	servertest.RefusedWith(t, m.As("street").Do(http.MethodPost, path, `{"confirmed":false}`), 422, bidding.CodeMandate)
 	require.Equal(t,
 		bidding.Distrust,
-		servertest.Read[purchaseapi.KnownSupplier](t,
+		servertest.Read[suppliers.KnownSupplier](t,
 			m.As("street").Do(http.MethodPost, path, `{"confirmed":false,"why":"公章不清楚"}`)).Trust,
 	)
 	require.Equal(t, bidding.Distrust, caseOffers(m, "street").Offers[0].Trust)

@@ -23,6 +23,7 @@ import (
 	purchasestore "gongzhi/internal/purchases/store"
 	"gongzhi/rules"
 	purchaseapi "gongzhi/server/purchases"
+	contractapi "gongzhi/server/purchases/contracts"
 	"gongzhi/server/servertest"
 )
 
@@ -50,7 +51,7 @@ func Registered(t *testing.T) (*servertest.World, string) {
 
 func registers(w *servertest.World) string {
 	w.T.Helper()
-	return servertest.Read[purchaseapi.ContractView](w.T,
+	return servertest.Read[contractapi.ContractView](w.T,
 		w.As("street").Do(http.MethodPost, "/contracts", ContractBody(w.T, nil))).ID
 }
 
@@ -58,7 +59,7 @@ func registers(w *servertest.World) string {
 func Confirm(w *servertest.World, id string) {
 	w.T.Helper()
 	w.Hires("chief", "示例-邵街", "XW-01", procedure.StreetHead)
-	servertest.Read[purchaseapi.ContractView](w.T,
+	servertest.Read[contractapi.ContractView](w.T,
 		w.As("chief").Do(http.MethodPost, "/contracts/"+id+"/entries", `{"review":{"seq":1,"approved":true}}`))
 }
 

@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	purchaseapi "gongzhi/server/purchases"
+	"gongzhi/server/purchases/contracts"
 	"gongzhi/test/sim"
 	"gongzhi/test/sim/purchases"
 )
@@ -56,8 +56,8 @@ func acceptAndPay(s purchases.ScriptedSmall, c *sim.Case) {
 	s.Enter(s.Clerk(), c, "payment", sim.Object{"milestone": 1, "fen": 46_000_00, "voucher": "P-1"}).Must()
 }
 
-func readContractRow(s purchases.ScriptedSmall) purchaseapi.ContractRow {
-	var list struct{ Items []purchaseapi.ContractRow }
+func readContractRow(s purchases.ScriptedSmall) contracts.ContractRow {
+	var list struct{ Items []contracts.ContractRow }
 	s.W.Auditor.Get("/contracts").Must().Into(&list)
 	return list.Items[0]
 }

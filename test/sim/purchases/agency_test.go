@@ -11,7 +11,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
-	"gongzhi/server/purchases"
+	"gongzhi/server/purchases/tenders"
 	"gongzhi/test/sim"
 )
 
@@ -140,7 +140,7 @@ func TestAgencyConductsTheTalksOfALot(t *testing.T) {
 			"points": {"资格条件过高。"},
 		}))
 		script.W.Observe()
-		var letters []purchases.SupplierLetter
+		var letters []tenders.SupplierLetter
 		agent.Get(path + "/letters").Into(&letters)
 		require.Len(t, letters, 1)
 		script.Refused(agent.Post(path+"/letters/"+letters[0].ID, sim.Object{}), "letter.forbidden")

@@ -10,7 +10,7 @@ import (
 
 	"gongzhi/internal/apiclient"
 	"gongzhi/internal/purchases"
-	purchaseapi "gongzhi/server/purchases"
+	"gongzhi/server/purchases/tenders"
 	"gongzhi/test/sim"
 )
 
@@ -57,7 +57,7 @@ type committeeTurn struct {
 	*sim.Case
 	*sim.Turn
 	path   string
-	view   purchaseapi.Evaluation
+	view   tenders.Evaluation
 	checks []func() // hold once the report is accepted
 }
 
@@ -75,7 +75,7 @@ func sitCommittee(c *sim.Case, t *sim.Turn, online []*sim.Supplier) {
 	r.Into(&m.view)
 	m.decideSigns(online)
 	for _, judge := range m.view.Standings.Experts {
-		scored := slices.ContainsFunc(m.view.Members, func(o purchaseapi.CommitteeMember) bool {
+		scored := slices.ContainsFunc(m.view.Members, func(o tenders.CommitteeMember) bool {
 			return o.Name == judge
 		})
 		if scored || (t.Form["sheets"] != nil && c.W.Chance(15)) { // who has scored before brings his marks up to date
@@ -144,7 +144,7 @@ func (m *committeeTurn) decideSigns(online []*sim.Supplier) {
 
 // invite sends a link, and has the member declare.
 func (m *committeeTurn) invite(name string, form sim.Object) *expertBrowser {
-	var link purchaseapi.ScoringLink
+	var link tenders.ScoringLink
 	m.By.Post(m.path+"/links", sim.Object{"name": name, "form": form, "why": "换了手机"}).Must().Into(&link)
 	e := expertAt(m.W, name, link.URL)
 	e.enter().Must()

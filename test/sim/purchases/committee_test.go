@@ -12,7 +12,7 @@ import (
 	"gongzhi/internal/purchases"
 	"gongzhi/internal/purchases/committee"
 	"gongzhi/rules"
-	purchaseapi "gongzhi/server/purchases"
+	"gongzhi/server/purchases/tenders"
 	"gongzhi/test/sim"
 )
 
@@ -28,12 +28,12 @@ func TestExpertsScoreThroughLinks(t *testing.T) {
 		path, head := "/cases/"+script.C.Number+"/evaluation", script.W.Actor(script.Street, procedure.StreetHead)
 		report := unscoredReport(func(sim.Object, []sim.Object) {})
 
-		compute := func() (v purchaseapi.Evaluation) {
+		compute := func() (v tenders.Evaluation) {
 			script.Clerk().Post(path, sim.Object{"form": report}).Into(&v)
 			return v
 		}
 		invite := func(name, why string) *expertBrowser {
-			var link purchaseapi.ScoringLink
+			var link tenders.ScoringLink
 			script.Clerk().Post(path+"/links", sim.Object{"name": name, "form": report, "why": why}).Into(&link)
 			require.Contains(t, link.URL, "/ps#")
 			e := expertAt(script.W, name, link.URL)
@@ -137,7 +137,7 @@ func TestExpertsScoreThroughLinks(t *testing.T) {
 		send().Must()
 		require.False(t, first.page().OK() || first.score("1 1").OK() || change("评一", "replace", "晚了").OK())
 
-		var decided purchaseapi.Evaluation
+		var decided tenders.Evaluation
 		head.Get(path).Into(&decided)
 		b := decided.Standings.Bidders[0]
 		require.Equal(t, purchases.MemberMarks{

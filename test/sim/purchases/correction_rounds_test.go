@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/procedure"
-	"gongzhi/server/purchases"
+	"gongzhi/server/purchases/tenders"
 	"gongzhi/test/sim"
 )
 
@@ -99,7 +99,7 @@ func TestACorrectedMemberRenamesItsConsortiumOnEverySheet(t *testing.T) {
 				s.announce(withoutDeposit(nil))
 				s.Answer(s.C, "open", "submit", sim.Object{"bidders": bidders("示例-了")}).Must()
 				s.Task(s.C, "report")
-				var link purchases.ScoringLink
+				var link tenders.ScoringLink
 				s.Clerk().Post("/cases/"+s.C.Number+"/evaluation/links",
 					sim.Object{"name": "评一", "form": report("示例-了")}).Must().Into(&link)
 				judge := expertAt(s.W, "评一", link.URL)

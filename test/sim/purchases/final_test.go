@@ -13,7 +13,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/sampleform"
-	"gongzhi/server/purchases"
+	"gongzhi/server/purchases/tenders"
 	"gongzhi/test/sim"
 )
 
@@ -124,7 +124,7 @@ func TestTalksWithFinalPricesAndAChallenge(t *testing.T) {
 		mustPage(script.firms[1].Upload(path+"/letter", map[string]string{"about": "outcome", "points": "业绩不实。"},
 			sim.File{Field: "files", Name: "证据.txt", Content: []byte("合同复印件")}))
 		world.Observe()
-		var letters []purchases.SupplierLetter
+		var letters []tenders.SupplierLetter
 		script.Clerk().Get("/cases/" + script.C.Number + "/letters").Into(&letters)
 		challenge := world.Case(letters[0].Case)
 		require.Equal(t, "证据.txt", challenge.Filing.Attachments[0].Name)

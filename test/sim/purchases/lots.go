@@ -8,7 +8,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
-	"gongzhi/server/purchases"
+	"gongzhi/server/purchases/tenders"
 	"gongzhi/test/sim"
 )
 
@@ -198,7 +198,7 @@ func (p *purchaseRun) checkLots() {
 	if !p.divided() || p.rounds == 0 || !p.At("change") || p.gaveUpLots() {
 		return
 	}
-	var rows []purchases.PurchaseLot
+	var rows []tenders.PurchaseLot
 	p.W.Auditor.Get("/cases/" + p.Number + "/lots").Into(&rows)
 
 	var sum int64

@@ -13,7 +13,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/procedure"
-	"gongzhi/server/purchases"
+	"gongzhi/server/purchases/tenders"
 	"gongzhi/test/sim"
 )
 
@@ -24,7 +24,7 @@ func twoLots() []sim.Object {
 	}
 }
 
-func (s *ScriptedTender) lots() (rows []purchases.PurchaseLot, own []*sim.Case) {
+func (s *ScriptedTender) lots() (rows []tenders.PurchaseLot, own []*sim.Case) {
 	s.Clerk().Get("/cases/" + s.C.Number + "/lots").Into(&rows)
 	for _, row := range rows {
 		own = append(own, s.W.Case(row.Case))

@@ -8,7 +8,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/procedure"
-	"gongzhi/server/purchases"
+	"gongzhi/server/purchases/tenders"
 	"gongzhi/test/sim"
 )
 
@@ -20,7 +20,7 @@ func (p *purchaseRun) placeNotice() {
 		return
 	}
 
-	var before, after purchases.CasePlacements
+	var before, after tenders.CasePlacements
 	if r := clerkOf(p.Case).Get(path); r.OK() {
 		r.Into(&before)
 	}

@@ -7,11 +7,11 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/procedure"
-	"gongzhi/server/purchases"
+	"gongzhi/server/purchases/tenders"
 	"gongzhi/test/sim"
 )
 
-func (s *ScriptedTender) placements() (list purchases.CasePlacements) {
+func (s *ScriptedTender) placements() (list tenders.CasePlacements) {
 	s.Clerk().Get("/cases/" + s.C.Number + "/placements").Into(&list)
 	return list
 }

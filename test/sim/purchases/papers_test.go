@@ -13,7 +13,7 @@ import (
 
 	"gongzhi/internal/document/documenttest"
 	"gongzhi/internal/procedure"
-	"gongzhi/server/purchases"
+	"gongzhi/server/purchases/tenders"
 	"gongzhi/test/sim"
 )
 
@@ -57,7 +57,7 @@ func (s *ScriptedTender) paper(c *sim.Case, kind, query string, words ...string)
 func (s *ScriptedTender) draft(kind, stage string, form sim.Object, words ...string) string {
 	s.Helper()
 	s.Task(s.C, stage)
-	var made purchases.DraftedDocument
+	var made tenders.DraftedDocument
 	s.Clerk().Post("/cases/"+s.C.Number+"/document-drafts", sim.Object{
 		"kind":  "purchase." + kind,
 		"stage": stage,

@@ -8,7 +8,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
-	"gongzhi/server/purchases"
+	"gongzhi/server/purchases/tenders"
 	"gongzhi/test/sim"
 )
 
@@ -176,9 +176,9 @@ func (p *purchaseRun) send(about string, received calendar.Date, paper bool) {
 
 // findLetter looks an online letter up, and notes its case.
 func (p *purchaseRun) findLetter(l *letter) (id string) {
-	var all []purchases.SupplierLetter
+	var all []tenders.SupplierLetter
 	p.W.Auditor.Get("/cases/" + p.Number + "/letters").Into(&all)
-	i := slices.IndexFunc(all, func(o purchases.SupplierLetter) bool { return o.Points == l.points })
+	i := slices.IndexFunc(all, func(o tenders.SupplierLetter) bool { return o.Points == l.points })
 	if i < 0 {
 		p.W.Fatalf("remedy.letter-lost", p.Number, "the buyer does not see %q", l.points)
 	}

@@ -9,12 +9,12 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/sampleform"
-	"gongzhi/server/purchases"
+	"gongzhi/server/purchases/contracts"
 	"gongzhi/test/sim"
 )
 
 // ContractOf returns the page of the contract that a case links to.
-func (s *ScriptedTender) ContractOf(c *sim.Case) (v purchases.ContractView) {
+func (s *ScriptedTender) ContractOf(c *sim.Case) (v contracts.ContractView) {
 	s.Helper()
 	var d cases.CaseDetail
 	s.Clerk().Get("/cases/" + c.Number).Into(&d)

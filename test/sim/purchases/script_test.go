@@ -15,7 +15,7 @@ import (
 
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/sampleform"
-	"gongzhi/server/purchases"
+	"gongzhi/server/purchases/tenders"
 	"gongzhi/test/sim"
 )
 
@@ -195,7 +195,7 @@ func (s *ScriptedTender) page(firm int) string {
 }
 
 // challenge sends a 质疑 of the result, and returns its case.
-func (s *ScriptedTender) challenge(points string) (purchases.SupplierLetter, *sim.Case) {
+func (s *ScriptedTender) challenge(points string) (tenders.SupplierLetter, *sim.Case) {
 	require.Equal(
 		s,
 		http.StatusSeeOther,
@@ -203,7 +203,7 @@ func (s *ScriptedTender) challenge(points string) (purchases.SupplierLetter, *si
 			url.Values{"about": {"outcome"}, "points": {points}}).Status,
 	)
 	s.W.Observe()
-	var letters []purchases.SupplierLetter
+	var letters []tenders.SupplierLetter
 	s.Clerk().Get("/cases/" + s.C.Number + "/letters").Into(&letters)
 	last := letters[len(letters)-1]
 	require.Contains(s, string(s.Clerk().Get("/tasks").Must().Body), last.Case+".", "it is on the clerk's desk")

@@ -5,7 +5,6 @@ import (
 	"log/slog"
 	"reflect"
 	"slices"
-	"sync/atomic"
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
@@ -58,9 +57,9 @@ type Deps struct {
 // Service joins the services of tenders, suppliers and contracts, and serves what needs several of them.
 type Service struct {
 	Deps
-	Tenders   *tenders.TenderService
-	Suppliers *suppliers.SupplierService
-	Ledger    *contractapi.ContractService
+	Tenders   *tenders.Service
+	Suppliers *suppliers.Service
+	Ledger    *contractapi.Service
 
 	requiredNotices casecache.Cache[[]record.Notice] // keyed by case number, until the case's next event
 }
@@ -68,7 +67,7 @@ type Service struct {
 // New returns the service.
 func New(d Deps) *Service {
 	s := &Service{Deps: d}
-	s.Tenders = &tenders.TenderService{
+	s.Tenders = &tenders.Service{
 		Access:     d.Access,
 		Cases:      d.Cases,
 		Hooks:      d.Hooks,
@@ -83,7 +82,7 @@ func New(d Deps) *Service {
 		Logger:     d.Logger,
 	}
 
-	s.Suppliers = &suppliers.SupplierService{
+	s.Suppliers = &suppliers.Service{
 		Access:          d.Access,
 		Cases:           d.Cases,
 		Hooks:           d.Hooks,
@@ -101,7 +100,7 @@ func New(d Deps) *Service {
 		RunInBackground: func(f func()) { go f() },
 	}
 
-	s.Ledger = &contractapi.ContractService{
+	s.Ledger = &contractapi.Service{
 		Access:       d.Access,
 		Cases:        d.Cases,
 		Hooks:        d.Hooks,
@@ -169,7 +168,7 @@ func (s *Service) Module() module.Module {
 
 // Reader is the part of the store that the module reads.
 type Reader interface {
-	tenders.TenderReader
-	suppliers.SupplierReader
-	contractapi.ContractReader
+	tenders.Reader
+	suppliers.Reader
+	contractapi.Reader
 }

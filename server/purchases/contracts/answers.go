@@ -19,7 +19,7 @@ import (
 // answer.
 
 // loadCaseEntries returns the entries that the answers of a contract's open case have made or will make.
-func (s *ContractService) loadCaseEntries(
+func (s *Service) loadCaseEntries(
 	ctx context.Context, c record.Case, b *contracts.Book,
 ) ([]purchases.CaseEntry, error) {
 	entries := s.Hooks[c.Kind].CaseEntries
@@ -31,7 +31,7 @@ func (s *ContractService) loadCaseEntries(
 
 // enterAnswers makes the entries of a case's answers in the name of those who gave them. First it reverses those whose
 // answer now has another day. If the book refuses that, because money has moved, the entry stands.
-func (s *ContractService) enterAnswers(ctx context.Context, c record.Case) error {
+func (s *Service) enterAnswers(ctx context.Context, c record.Case) error {
 	if s.Hooks[c.Kind].CaseEntries == nil || !c.State.Open() {
 		return nil
 	}
@@ -90,7 +90,7 @@ func (s *ContractService) enterAnswers(ctx context.Context, c record.Case) error
 }
 
 // reverseReplaced reverses the entry of an answer that e replaces, if there is one and the book would then admit e.
-func (s *ContractService) reverseReplaced(ctx context.Context, h VisibleContract, e contracts.Entry) error {
+func (s *Service) reverseReplaced(ctx context.Context, h VisibleContract, e contracts.Entry) error {
 	undo, replaces := h.Book.ReplacedBy(e)
 	if !replaces {
 		return nil
@@ -113,7 +113,7 @@ func (s *ContractService) reverseReplaced(ctx context.Context, h VisibleContract
 }
 
 // addEntriesOfCase marks in v the entries that the case has yet to make, so that the page does not ask for them.
-func (s *ContractService) addEntriesOfCase(
+func (s *Service) addEntriesOfCase(
 	ctx context.Context,
 	c record.Case,
 	b *contracts.Book,

@@ -82,7 +82,7 @@ func sumPayments(rows []payments.Row) int64 {
 }
 
 // listBought returns what the session sees of a year's purchases, by buyer and day. unit is that of ContractFilter.
-func (s *ContractService) listBought(ctx context.Context, unit string, year int) ([]boughtRow, error) {
+func (s *Service) listBought(ctx context.Context, unit string, year int) ([]boughtRow, error) {
 	inBooks, err := s.listBoughtInBooks(ctx, unit)
 	if err != nil {
 		return nil, err
@@ -137,7 +137,7 @@ func nameServed(units map[string]record.Unit, street string, codes []string) []s
 
 // describeBoughtView says whether the session sees only some of the contracts, or of the cases that lead to one. A
 // street buys for its communities, so only somebody who sees the street's cases sees all that a community has got.
-func (s *ContractService) describeBoughtView(ctx context.Context, unit string) partial.View {
+func (s *Service) describeBoughtView(ctx context.Context, unit string) partial.View {
 	units := access.From(ctx).Units()
 	seesCases := partial.SightOf(ctx, s.listBuyingKinds())
 	return partial.Describe(ctx, "采购", unit, func(area string) bool {
@@ -150,7 +150,7 @@ func (s *ContractService) describeBoughtView(ctx context.Context, unit string) p
 }
 
 // listBuyingKinds returns the procedures whose cases can lead to a contract.
-func (s *ContractService) listBuyingKinds() (kinds []procedure.Kind) {
+func (s *Service) listBuyingKinds() (kinds []procedure.Kind) {
 	for kind, hooks := range s.Hooks {
 		if hooks.SignedContract != nil {
 			kinds = append(kinds, kind)
@@ -160,7 +160,7 @@ func (s *ContractService) listBuyingKinds() (kinds []procedure.Kind) {
 }
 
 // listBoughtInBooks returns a row for each contract of the register, apart from the void ones.
-func (s *ContractService) listBoughtInBooks(ctx context.Context, unit string) (rows []boughtRow, _ error) {
+func (s *Service) listBoughtInBooks(ctx context.Context, unit string) (rows []boughtRow, _ error) {
 	visible, err := s.visibleContracts(ctx, unit)
 	if err != nil {
 		return nil, err
@@ -225,7 +225,7 @@ func (s *ContractService) listBoughtInBooks(ctx context.Context, unit string) (r
 
 // findFundOfCase returns the fund (经费来源) that the case of a contract names. It is "" for the zero case, and if the
 // case has cancelled its contract.
-func (s *ContractService) findFundOfCase(ctx context.Context, kase record.Case) (string, error) {
+func (s *Service) findFundOfCase(ctx context.Context, kase record.Case) (string, error) {
 	if s.Hooks[kase.Kind].SignedContract == nil {
 		return "", nil
 	}
@@ -238,7 +238,7 @@ func (s *ContractService) findFundOfCase(ctx context.Context, kase record.Case) 
 
 // listBoughtInCases returns a row for each visible case that has bought something and has no contract in the register.
 // Only those that belong to a year have their payments.
-func (s *ContractService) listBoughtInCases(ctx context.Context, unit string, year int) (rows []boughtRow, _ error) {
+func (s *Service) listBoughtInCases(ctx context.Context, unit string, year int) (rows []boughtRow, _ error) {
 	list, err := s.listCasesWithoutBook(ctx, record.CaseFilter{})
 	if err != nil {
 		return nil, err
@@ -285,7 +285,7 @@ func (r *boughtRow) setPaidInCase(paid []payments.Row) {
 
 // listPaidInCases returns, by case number, all payments of those small purchases in a list that were made or paid in a
 // year, or may have been paid then in a book: see mergeFormerCopies.
-func (s *ContractService) listPaidInCases(
+func (s *Service) listPaidInCases(
 	ctx context.Context, list []record.Case, forms map[string]*purchases.SmallForm, year int,
 ) (map[string][]payments.Row, error) {
 	isPaid := []payments.State{payments.Paid}
@@ -315,7 +315,7 @@ func (s *ContractService) listPaidInCases(
 
 // listCasesWithoutBook returns the visible cases of a filter that buy, are open or completed, and have no contract in
 // force.
-func (s *ContractService) listCasesWithoutBook(ctx context.Context, filter record.CaseFilter) ([]record.Case, error) {
+func (s *Service) listCasesWithoutBook(ctx context.Context, filter record.CaseFilter) ([]record.Case, error) {
 	kinds := s.listBuyingKinds()
 	if len(kinds) == 0 { // a filter without kinds would select all cases
 		return nil, nil
@@ -342,7 +342,7 @@ func (s *ContractService) listCasesWithoutBook(ctx context.Context, filter recor
 }
 
 // readSmallForms returns the current forms of the small purchases among some cases, by case number.
-func (s *ContractService) readSmallForms(
+func (s *Service) readSmallForms(
 	ctx context.Context,
 	list []record.Case,
 ) (map[string]*purchases.SmallForm, error) {
@@ -361,7 +361,7 @@ func (s *ContractService) readSmallForms(
 
 // readBoughtInCase returns what a case without a book has bought, and for which communities. The row is nil if nothing
 // is bought yet. small is the form of a small purchase, and otherwise nil.
-func (s *ContractService) readBoughtInCase(
+func (s *Service) readBoughtInCase(
 	ctx context.Context, kase record.Case, small *purchases.SmallForm,
 ) (_ *boughtRow, communities []string, _ error) {
 	if small == nil || !small.SignedOn.IsZero() {
@@ -404,7 +404,7 @@ func newUnregisteredRow(number string, signed purchases.SignedContract) *boughtR
 
 // describeSmallState says in Chinese how far a small purchase without a contract has come. It returns "" if the
 // purchase has not come to its acceptance, as while it awaits an approval, a signing or its first day.
-func (s *ContractService) describeSmallState(
+func (s *Service) describeSmallState(
 	ctx context.Context,
 	kase record.Case,
 	form purchases.SmallForm,

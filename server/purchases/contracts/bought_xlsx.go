@@ -23,7 +23,7 @@ type boughtExportInput struct {
 }
 
 // exportBought returns the yearly table of everything bought (年度采购明细表).
-func (s *ContractService) exportBought(ctx context.Context, in *boughtExportInput) (*rest.Stream, error) {
+func (s *Service) exportBought(ctx context.Context, in *boughtExportInput) (*rest.Stream, error) {
 	today := calendar.DateOf(s.Clock.Now())
 	year := cmp.Or(in.Year, today.Year)
 	rows, err := s.listBought(ctx, in.Unit, year)

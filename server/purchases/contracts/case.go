@@ -16,7 +16,7 @@ import (
 // contradict the case. A wrong entry is never deleted, but cancelled by a reversal.
 
 // loadContractCase returns the case of a contract, or the zero value if there is none.
-func (s *ContractService) loadContractCase(ctx context.Context, b *contracts.Book) (record.Case, error) {
+func (s *Service) loadContractCase(ctx context.Context, b *contracts.Book) (record.Case, error) {
 	kase, err := s.Reader.Case(ctx, access.Everything, b.Case)
 	if procedure.AsError(err) != nil {
 		return record.Case{}, nil
@@ -44,7 +44,7 @@ func isClosedSmall(kase record.Case, closesTasks bool) bool {
 // checkEntryAgainstCase refuses an entry that would contradict the contract's case, and any entry once the book is
 // archived. It sets e.Restates if the entry changes something that the case has already taken from the book, so that
 // the case must record the change. An entry that the book already has passes unchecked.
-func (s *ContractService) checkEntryAgainstCase(
+func (s *Service) checkEntryAgainstCase(
 	ctx context.Context,
 	contract VisibleContract,
 	e *contracts.Entry,
@@ -128,7 +128,7 @@ func checkEntryAfterClosing(contract VisibleContract, e contracts.Entry) error {
 }
 
 // checkEntryAfterAnnulment refuses to reverse the annulment of a contract once its case has another contract.
-func (s *ContractService) checkEntryAfterAnnulment(ctx context.Context, book *contracts.Book, e contracts.Entry) error {
+func (s *Service) checkEntryAfterAnnulment(ctx context.Context, book *contracts.Book, e contracts.Entry) error {
 	if book.Subject(e).Termination == nil {
 		return nil
 	}
@@ -154,7 +154,7 @@ func requireLastPaymentOpen(ctx context.Context, book *contracts.Book, hooks pur
 
 // checkVoid refuses to void b if its case has recorded an acceptance, termination or settlement of b, or has yet to
 // record a restatement.
-func (s *ContractService) checkVoid(ctx context.Context, b *contracts.Book, hooks purchases.Hooks) error {
+func (s *Service) checkVoid(ctx context.Context, b *contracts.Book, hooks purchases.Hooks) error {
 	for _, e := range slices.Backward(b.EntriesInForce()) {
 		if e.Acceptance == nil && e.Termination == nil && e.Settlement == nil {
 			continue
@@ -183,7 +183,7 @@ func (s *ContractService) checkVoid(ctx context.Context, b *contracts.Book, hook
 }
 
 // addCaseState sets the fields of v that depend on the contract's case, and clears the rights in v.May if it is closed.
-func (s *ContractService) addCaseState(ctx context.Context, h VisibleContract, v *ContractView) error {
+func (s *Service) addCaseState(ctx context.Context, h VisibleContract, v *ContractView) error {
 	b, kase := h.Book, h.kase
 	v.Small, v.ClosesTasks = kase.Kind == purchases.Small, h.closesTasks
 	if v.ClosesTasks {
@@ -206,7 +206,7 @@ func (s *ContractService) addCaseState(ctx context.Context, h VisibleContract, v
 
 // openChangeRevocation opens the task for a new change notice, if the contract's case has published a change
 // that is now reversed.
-func (s *ContractService) openChangeRevocation(
+func (s *Service) openChangeRevocation(
 	ctx context.Context, kind procedure.Kind, b *contracts.Book, by procedure.Actor,
 ) error {
 	settles := s.Hooks[kind].Settles

@@ -149,11 +149,12 @@ type ContractRights struct {
 	Renumber bool `json:"renumber,omitempty" doc:"whether the caller may correct the contract's number, also after archiving"`
 }
 
+// ServiceRecordRoles are the roles that record the services performed under a contract.
 var ServiceRecordRoles = []procedure.Role{procedure.StreetOffice, procedure.CommunityDirector}
 
 // canSeeAnyUnit reports whether the user's scope or own post in a finance office covers one of the unit codes. The
 // finance department covers its district. Other permissions for only some procedures do not count.
-func (s *ContractService) canSeeAnyUnit(ctx context.Context, codes []string, units map[string]record.Unit) bool {
+func (s *Service) canSeeAnyUnit(ctx context.Context, codes []string, units map[string]record.Unit) bool {
 	var financed []string
 	for _, post := range access.From(ctx).Usable() {
 		if slices.Contains(procedure.FinanceRoles(), post.Role) {
@@ -188,7 +189,7 @@ func representsAnyUnit(ctx context.Context, codes []string, units map[string]rec
 
 // canSeeContract reports whether the user sees a contract. A deputy sees those that are not finished or await a
 // review, and those in which he has made an entry.
-func (s *ContractService) canSeeContract(ctx context.Context, b *contracts.Book, units map[string]record.Unit) bool {
+func (s *Service) canSeeContract(ctx context.Context, b *contracts.Book, units map[string]record.Unit) bool {
 	about := append([]string{b.Unit}, b.Communities...)
 	if s.canSeeAnyUnit(ctx, about, units) {
 		return true
@@ -199,7 +200,7 @@ func (s *ContractService) canSeeContract(ctx context.Context, b *contracts.Book,
 }
 
 // canSeeSummary reports whether the user sees a contract in lists.
-func (s *ContractService) canSeeSummary(ctx context.Context, c contracts.Summary, units map[string]record.Unit) bool {
+func (s *Service) canSeeSummary(ctx context.Context, c contracts.Summary, units map[string]record.Unit) bool {
 	about := append([]string{c.Unit}, c.Communities...)
 	return s.canSeeAnyUnit(ctx, about, units) || (hasWorkLeft(c) && representsAnyUnit(ctx, about, units))
 }
@@ -215,7 +216,7 @@ func isAnyWithin(units map[string]record.Unit, codes []string, top string) bool 
 
 // visibleContracts returns the contracts whose buyer or served communities the user may see. If unit is not empty, the
 // buyer or one of the communities must also be that unit or lie below it.
-func (s *ContractService) visibleContracts(ctx context.Context, unit string) ([]ContractRow, error) {
+func (s *Service) visibleContracts(ctx context.Context, unit string) ([]ContractRow, error) {
 	all, err := s.Contracts.Contracts(ctx)
 	if err != nil {
 		return nil, err
@@ -255,7 +256,7 @@ func (s *ContractService) visibleContracts(ctx context.Context, unit string) ([]
 	return rows, nil
 }
 
-func (s *ContractService) listContracts(
+func (s *Service) listContracts(
 	ctx context.Context, in *contractsInput,
 ) (*rest.Reply[partial.Page[ContractRow]], error) {
 	rows, err := s.visibleContracts(ctx, in.Unit)
@@ -274,7 +275,7 @@ func (s *ContractService) listContracts(
 }
 
 // describeView says whether the session sees only some of the contracts of a unit, or without one, of its own area.
-func (s *ContractService) describeView(ctx context.Context, unit string) partial.View {
+func (s *Service) describeView(ctx context.Context, unit string) partial.View {
 	return partial.Describe(ctx, "合同", unit, func(area string) bool {
 		return s.canSeeAnyUnit(ctx, []string{area}, access.From(ctx).Units())
 	})
@@ -299,7 +300,7 @@ func (h VisibleContract) canRecordService(community string) bool {
 }
 
 // LoadContract reads a contract with the session's rights to it. A contract that the session may not see is not found.
-func (s *ContractService) LoadContract(ctx context.Context, id string) (h VisibleContract, err error) {
+func (s *Service) LoadContract(ctx context.Context, id string) (h VisibleContract, err error) {
 	h.ID = id
 	if h.Book, err = s.Contracts.Contract(ctx, id); err != nil {
 		return h, err
@@ -345,7 +346,7 @@ func findPayer(seats []access.Seat, buyer string, units map[string]record.Unit) 
 }
 
 // getContract returns the page of a visible contract, with what its case adds and what the user may do to each entry.
-func (s *ContractService) getContract(ctx context.Context, in *rest.IDPath) (*rest.Reply[ContractView], error) {
+func (s *Service) getContract(ctx context.Context, in *rest.IDPath) (*rest.Reply[ContractView], error) {
 	h, err := s.LoadContract(ctx, in.ID)
 	if err != nil {
 		return nil, err
@@ -402,7 +403,7 @@ var ledgerAccounts = []contracts.Account{
 }
 
 // contractView builds a contract's page from its book alone.
-func (s *ContractService) contractView(h VisibleContract, l contracts.Limits) ContractView {
+func (s *Service) contractView(h VisibleContract, l contracts.Limits) ContractView {
 	book := h.Book
 	place := func(code string) string { return h.Units[code].Name }
 	if book.Void {
@@ -521,7 +522,7 @@ func (s *ContractService) contractView(h VisibleContract, l contracts.Limits) Co
 
 // addLineActions marks the entries in v.Lines that the user may reverse, report as returned or review, and
 // refreshes Demands (see recheckReview) if pending.
-func (s *ContractService) addLineActions(ctx context.Context, h VisibleContract, v *ContractView) (err error) {
+func (s *Service) addLineActions(ctx context.Context, h VisibleContract, v *ContractView) (err error) {
 	rows := h.Book.ListPayments(h.ID)
 	for i := range v.Lines {
 		line := &v.Lines[i]

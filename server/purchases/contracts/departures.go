@@ -14,7 +14,7 @@ import (
 
 // loadApprovedTerms returns what a case has approved, or nil for the zero case. If e registers the contract by hand,
 // the result also has the times of the case's signing.
-func (s *ContractService) loadApprovedTerms(
+func (s *Service) loadApprovedTerms(
 	ctx context.Context, kase record.Case, e contracts.Entry,
 ) (*purchases.ApprovedTerms, error) {
 	read := s.Hooks[kase.Kind].ApprovedTerms
@@ -33,7 +33,7 @@ func (s *ContractService) loadApprovedTerms(
 }
 
 // loadSignedTimes returns the times that a case has signed, or none if it has cancelled the contract with these terms.
-func (s *ContractService) loadSignedTimes(
+func (s *Service) loadSignedTimes(
 	ctx context.Context, kase record.Case, terms contracts.Terms,
 ) (purchases.SignedTimes, error) {
 	signed, err := s.Hooks[kase.Kind].SignedContract(ctx, kase.Number)
@@ -46,7 +46,7 @@ func (s *ContractService) loadSignedTimes(
 
 // requestReviewOfDepartures marks an entry for the head's review if it departs from what its case has approved, and
 // that case has such reviews. An entry that is marked already gets the departures as its reason.
-func (s *ContractService) requestReviewOfDepartures(
+func (s *Service) requestReviewOfDepartures(
 	ctx context.Context, kase record.Case, b *contracts.Book, e *contracts.Entry,
 ) error {
 	isReviewed, err := s.isAsToday(ctx, kase, purchases.UnreviewedDepartures)
@@ -66,7 +66,7 @@ func (s *ContractService) requestReviewOfDepartures(
 
 // warnOfDepartures adds to the lines of an unfinished contract the departures that nobody reviews, so that the payer
 // reads them before he pays.
-func (s *ContractService) warnOfDepartures(ctx context.Context, h VisibleContract, v *ContractView) error {
+func (s *Service) warnOfDepartures(ctx context.Context, h VisibleContract, v *ContractView) error {
 	if v.Finished {
 		return nil
 	}

@@ -16,7 +16,7 @@ import (
 // time to accept a milestone (a part of the work that is accepted and paid separately).
 
 // setPayDay sets the last day to pay or repay what an acceptance, a settlement or a termination makes due.
-func (s *ContractService) setPayDay(
+func (s *Service) setPayDay(
 	ctx context.Context, b *contracts.Book, kind procedure.Kind, e contracts.Entry,
 ) (err error) {
 	switch {
@@ -35,7 +35,7 @@ func (s *ContractService) setPayDay(
 // paymentDeadline returns the last day for a payment that has become due on a day, by the contract's payment
 // period. If the case has a payment stage, as a grant's project does, it uses the due day of that stage's open
 // task, or else the stage's period.
-func (s *ContractService) paymentDeadline(
+func (s *Service) paymentDeadline(
 	ctx context.Context, b *contracts.Book, kind procedure.Kind, day calendar.Date, due purchases.Payment,
 ) (calendar.Date, error) {
 	paymentStage := s.Hooks[kind].PaymentStage
@@ -64,7 +64,7 @@ func (s *ContractService) paymentDeadline(
 }
 
 // findAcceptanceInTime returns the open task in which a contract's case still has time to accept a milestone, or nil.
-func (s *ContractService) findAcceptanceInTime(ctx context.Context, number string) (*record.Task, error) {
+func (s *Service) findAcceptanceInTime(ctx context.Context, number string) (*record.Task, error) {
 	desk, err := s.Reader.CaseDesk(ctx, access.Everything, number)
 	if procedure.IsNotFound(err) {
 		return nil, nil
@@ -78,7 +78,7 @@ func (s *ContractService) findAcceptanceInTime(ctx context.Context, number strin
 }
 
 // isBeingSettled reports whether a case is an open project whose settlement has begun. Nothing more is accepted then.
-func (s *ContractService) isBeingSettled(ctx context.Context, number string) (bool, error) {
+func (s *Service) isBeingSettled(ctx context.Context, number string) (bool, error) {
 	kase, err := s.Reader.Case(ctx, access.Everything, number)
 	if procedure.IsNotFound(err) {
 		return false, nil
@@ -98,7 +98,7 @@ func (s *ContractService) isBeingSettled(ctx context.Context, number string) (bo
 
 // excuseAcceptances marks the ended milestones among dues as not late while the contract's case has
 // time to accept them.
-func (s *ContractService) excuseAcceptances(ctx context.Context, number string, dues []contracts.Due) error {
+func (s *Service) excuseAcceptances(ctx context.Context, number string, dues []contracts.Due) error {
 	t, err := s.findAcceptanceInTime(ctx, number)
 	for i, d := range dues {
 		if t != nil && d.Work && d.Late {
@@ -110,7 +110,7 @@ func (s *ContractService) excuseAcceptances(ctx context.Context, number string, 
 
 // findKeptDays returns the payment deadlines that a contract had in its voided books, which still apply when it is
 // registered again. It reads the buyer's void books with the same case or the same contract number.
-func (s *ContractService) findKeptDays(
+func (s *Service) findKeptDays(
 	ctx context.Context,
 	terms contracts.Terms,
 ) (days []contracts.KeptDay, err error) {

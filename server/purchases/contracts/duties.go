@@ -31,7 +31,7 @@ type runningContract struct {
 
 // loadRunningContracts returns the unfinished contracts of a case, or with "" of all, that f asks for. Its error names
 // those that cannot be read, such as one whose terms were altered in the database.
-func (s *ContractService) loadRunningContracts(
+func (s *Service) loadRunningContracts(
 	ctx context.Context, number string, f awaited.DutyFilter,
 ) ([]runningContract, error) {
 	unfinished, unread := s.Contracts.UnfinishedContracts(ctx, number)
@@ -69,14 +69,14 @@ func (s *ContractService) loadRunningContracts(
 
 // loadCachedBook returns the book of a listed contract, and reads its entries only if there are new ones. The book
 // is shared, so the caller must not change it.
-func (s *ContractService) loadCachedBook(ctx context.Context, c contracts.Summary) (*contracts.Book, error) {
+func (s *Service) loadCachedBook(ctx context.Context, c contracts.Summary) (*contracts.Book, error) {
 	return s.books.Load(ctx, s.Clock.Now(), c.ID, c.Head, func() (*contracts.Book, error) {
 		return s.Contracts.Contract(ctx, c.ID)
 	})
 }
 
 // ListDuties returns the duties under the contracts of a case, or with "" of all, that f asks for.
-func (s *ContractService) ListDuties(
+func (s *Service) ListDuties(
 	ctx context.Context, number string, f awaited.DutyFilter,
 ) ([]awaited.Duty, error) {
 	running, unread := s.loadRunningContracts(ctx, number, f)
@@ -98,7 +98,7 @@ func (s *ContractService) ListDuties(
 
 // listDutiesUnder returns the duties under one contract. If the contract was cancelled, or rejected in its review, the
 // buyer's only duty is to end its book.
-func (s *ContractService) listDutiesUnder(
+func (s *Service) listDutiesUnder(
 	ctx context.Context,
 	c runningContract,
 	reminderDays int,
@@ -167,7 +167,7 @@ func (c runningContract) newEndingDuty(isCancelled bool) awaited.Duty {
 }
 
 // isCancelled reports whether the case has cancelled a contract whose book does not say so yet.
-func (s *ContractService) isCancelled(ctx context.Context, c runningContract) (bool, error) {
+func (s *Service) isCancelled(ctx context.Context, c runningContract) (bool, error) {
 	if s.Hooks[c.kase.Kind].SignedContract == nil || c.book.Channel == rules.Grant || c.book.Termination() != nil {
 		return false, nil
 	}
@@ -191,7 +191,7 @@ func (c runningContract) newDuty(key, title string, cause contracts.Entry) await
 }
 
 // newObligationDuty returns the duty for an obligation. Money is paid out by the cashier, if the street has one.
-func (s *ContractService) newObligationDuty(
+func (s *Service) newObligationDuty(
 	ctx context.Context, c runningContract, o contracts.Obligation,
 ) (awaited.Duty, error) {
 	d := c.newDuty(string(o.Kind)+o.Of, o.Title, o.Cause)
@@ -237,7 +237,7 @@ func (s *ContractService) newObligationDuty(
 
 // listReviewDuties returns a duty for each entry that waits for a second person. It has the deadline of a payment
 // that waits for it.
-func (s *ContractService) listReviewDuties(ctx context.Context, c runningContract) (duties []awaited.Duty, err error) {
+func (s *Service) listReviewDuties(ctx context.Context, c runningContract) (duties []awaited.Duty, err error) {
 	for _, e := range c.book.Entries {
 		if !c.book.AwaitsReview(e.Seq) {
 			continue

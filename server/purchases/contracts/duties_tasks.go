@@ -15,13 +15,13 @@ import (
 // which obligations a task of the contract's case already asks for. The others are shown as duties, the to-do items
 // that no workflow has created.
 
-func (s *ContractService) settlesAll(t record.Task) bool {
+func (s *Service) settlesAll(t record.Task) bool {
 	return slices.Contains(s.Hooks[t.Kind].SettlingStages, t.Stage)
 }
 
 // listUnaskedObligations returns the obligations that can be met now, and that no task asks for in time. A payment is
 // also unasked if the street has a cashier and only others have a task for it.
-func (s *ContractService) listUnaskedObligations(
+func (s *Service) listUnaskedObligations(
 	ctx context.Context,
 	c runningContract,
 ) ([]contracts.Obligation, error) {
@@ -73,7 +73,7 @@ func (s *ContractService) listUnaskedObligations(
 }
 
 // findCashier returns the post of the buyer's cashier, or nil if nobody holds it.
-func (s *ContractService) findCashier(ctx context.Context, c runningContract) (*procedure.Holder, error) {
+func (s *Service) findCashier(ctx context.Context, c runningContract) (*procedure.Holder, error) {
 	units, err := s.Access.Units(ctx)
 	if err != nil {
 		return nil, err
@@ -86,7 +86,7 @@ func (s *ContractService) findCashier(ctx context.Context, c runningContract) (*
 }
 
 // listTasksAskingFor returns the open tasks that ask for a payment or a recovery, whatever their days.
-func (s *ContractService) listTasksAskingFor(c runningContract, o contracts.Obligation) []record.Task {
+func (s *Service) listTasksAskingFor(c runningContract, o contracts.Obligation) []record.Task {
 	isSame := func(asked contracts.Obligation) bool { return asked.Kind == o.Kind && asked.Of == o.Of }
 	return slicex.Filter(c.tasks, func(t record.Task) bool {
 		return slices.ContainsFunc(s.listMoneyAskedBy(t, c.book.Obligations()), isSame)
@@ -103,7 +103,7 @@ func remindsOf(t record.Task, o contracts.Obligation) bool {
 // listMoneyAskedBy returns the obligations to pay or recover money that the task t asks for. A payment task asks for
 // those that are due on its own day or, if there are none, for those that are due first. In that choice, a payment that
 // is owed again after a reversal or a return comes last, because its own task has ended.
-func (s *ContractService) listMoneyAskedBy(t record.Task, all []contracts.Obligation) []contracts.Obligation {
+func (s *Service) listMoneyAskedBy(t record.Task, all []contracts.Obligation) []contracts.Obligation {
 	money := slicex.Filter(all, func(o contracts.Obligation) bool {
 		return o.Kind == contracts.ToPay || o.Kind == contracts.ToRecover
 	})
@@ -140,7 +140,7 @@ func (s *ContractService) listMoneyAskedBy(t record.Task, all []contracts.Obliga
 
 // FindTaskPayment implements cases.Extension.Payment. Only those who may read the contract get its sum
 // and its provider.
-func (s *ContractService) FindTaskPayment(
+func (s *Service) FindTaskPayment(
 	ctx context.Context,
 	t record.Task,
 ) (_ *awaited.Payment, isBooked bool, _ error) {

@@ -40,7 +40,7 @@ func buyerActor(ctx context.Context, c record.Case) (procedure.Actor, bool) {
 
 // isAsToday reports whether a case behaves like the current version of its procedure with respect to d, one of the
 // ways in which older versions differ. It is false for the zero case.
-func (s *ContractService) isAsToday(ctx context.Context, c record.Case, d procedure.Difference) (bool, error) {
+func (s *Service) isAsToday(ctx context.Context, c record.Case, d procedure.Difference) (bool, error) {
 	p, found := s.Cases.Procedure(c.Kind)
 	if !found {
 		return false, nil
@@ -50,12 +50,12 @@ func (s *ContractService) isAsToday(ctx context.Context, c record.Case, d proced
 }
 
 // closesTasks reports whether entries in the book answer the tasks of a case.
-func (s *ContractService) closesTasks(ctx context.Context, c record.Case) (bool, error) {
+func (s *Service) closesTasks(ctx context.Context, c record.Case) (bool, error) {
 	return s.isAsToday(ctx, c, purchases.LedgerByHand)
 }
 
 // FollowCase brings the contract's book and the open tasks into step with a case that has just changed.
-func (s *ContractService) FollowCase(ctx context.Context, c record.Case) error {
+func (s *Service) FollowCase(ctx context.Context, c record.Case) error {
 	if err := s.FollowNumber(ctx, c); err != nil {
 		return err
 	}
@@ -73,7 +73,7 @@ func (s *ContractService) FollowCase(ctx context.Context, c record.Case) error {
 }
 
 // followSigning runs registerSigned under the buyer's lock.
-func (s *ContractService) followSigning(ctx context.Context, c record.Case) error {
+func (s *Service) followSigning(ctx context.Context, c record.Case) error {
 	_, err := procedure.WithClaims(ctx, s.Cases.Reader, func(ctx context.Context) (struct{}, error) {
 		return struct{}{}, s.registerSigned(ctx, c)
 	})
@@ -82,7 +82,7 @@ func (s *ContractService) followSigning(ctx context.Context, c record.Case) erro
 
 // logRefusal returns err, unless it says that the book has refused an entry. Such a refusal is only logged, because
 // the buyer can make the entry by hand.
-func (s *ContractService) logRefusal(ctx context.Context, c record.Case, err error) error {
+func (s *Service) logRefusal(ctx context.Context, c record.Case, err error) error {
 	if refusal := procedure.AsError(err); refusal != nil {
 		s.Logger.WarnContext(ctx, "a contract's book does not follow its case", "case", c.Number, "error", refusal.Code)
 		return nil
@@ -94,7 +94,7 @@ func (s *ContractService) logRefusal(ctx context.Context, c record.Case, err err
 // it. If a book holds nothing but the registered terms, and the case now has other terms or none, the system
 // voids that book first. The new book gets the same author, so that confirming a correction does not change who
 // may review an advance.
-func (s *ContractService) registerSigned(ctx context.Context, c record.Case) error {
+func (s *Service) registerSigned(ctx context.Context, c record.Case) error {
 	all, err := s.Contracts.Contracts(ctx)
 	if err != nil {
 		return err
@@ -149,7 +149,7 @@ func (s *ContractService) registerSigned(ctx context.Context, c record.Case) err
 
 // findSigner returns who has recorded the signing of a case, and whether that post may register the contract. A signing
 // that was entered late takes effect in the request of the superior who confirms its day, and he is not its author.
-func (s *ContractService) findSigner(ctx context.Context, c record.Case) (procedure.Actor, bool, error) {
+func (s *Service) findSigner(ctx context.Context, c record.Case) (procedure.Actor, bool, error) {
 	history, err := procedure.ReadState(ctx, s.Reader, c.Number, purchases.FoldHistory)
 	if err != nil {
 		return procedure.Actor{}, false, err
@@ -165,7 +165,7 @@ func (s *ContractService) findSigner(ctx context.Context, c record.Case) (proced
 
 // voidForReplacement has the system void a book that the signing has registered. If no other book follows,
 // registerSigned opens one.
-func (s *ContractService) voidForReplacement(ctx context.Context, id string, of contracts.Terms, why string) error {
+func (s *Service) voidForReplacement(ctx context.Context, id string, of contracts.Terms, why string) error {
 	_, err := s.appendEntry(ctx, id, procedure.SystemEngine, of, contracts.Entry{
 		Key:  voidKey(id),
 		Void: &contracts.Void{Why: why},
@@ -180,7 +180,7 @@ func isSameProvider(s contracts.Summary, t contracts.Terms) bool {
 }
 
 // signedTerms returns the terms that the signing of a case registers, or nil if there is none.
-func (s *ContractService) signedTerms(ctx context.Context, c record.Case) (*contracts.Terms, error) {
+func (s *Service) signedTerms(ctx context.Context, c record.Case) (*contracts.Terms, error) {
 	signed, err := s.Hooks[c.Kind].SignedContract(ctx, c.Number)
 	if err != nil || signed == nil || !signed.Registers {
 		return nil, err
@@ -206,7 +206,7 @@ func isOutdated(b *contracts.Book, terms *contracts.Terms) bool {
 
 // requireCurrentTerms refuses an entry in a book that has missed a correction of its case, after registering
 // the corrected terms.
-func (s *ContractService) requireCurrentTerms(ctx context.Context, b *contracts.Book, kase record.Case) error {
+func (s *Service) requireCurrentTerms(ctx context.Context, b *contracts.Book, kase record.Case) error {
 	if !b.FollowsCase() || kase.Number == "" {
 		return nil
 	}
@@ -224,7 +224,7 @@ func (s *ContractService) requireCurrentTerms(ctx context.Context, b *contracts.
 // closeSettledTask answers one of the session's tasks in a case, if the session's own entry has completed it. That
 // answer calls FollowCase, which goes on with the next. The system then ends the tasks that other people's entries have
 // completed. A failure is only logged, because the holder can still answer the task.
-func (s *ContractService) closeSettledTask(ctx context.Context, c record.Case) {
+func (s *Service) closeSettledTask(ctx context.Context, c record.Case) {
 	if s.Hooks[c.Kind].Settles == nil || !c.State.Open() {
 		return
 	}
@@ -234,7 +234,7 @@ func (s *ContractService) closeSettledTask(ctx context.Context, c record.Case) {
 	s.Cases.EndTasksUnprompted(ctx, c.Number)
 }
 
-func (s *ContractService) answerSettledTask(ctx context.Context, c record.Case) error {
+func (s *Service) answerSettledTask(ctx context.Context, c record.Case) error {
 	desk, err := s.Reader.CaseDesk(ctx, access.Everything, c.Number)
 	if err != nil {
 		return err
@@ -261,7 +261,7 @@ func (s *ContractService) answerSettledTask(ctx context.Context, c record.Case) 
 
 // findOwnSettlement returns the settlement that closes a stage, or nil if there is none or another user's entry has
 // brought it about.
-func (s *ContractService) findOwnSettlement(
+func (s *Service) findOwnSettlement(
 	ctx context.Context,
 	c record.Case,
 	stage string,
@@ -278,7 +278,7 @@ func (s *ContractService) findOwnSettlement(
 }
 
 // answerFromBook gives the answer of a settlement to a task, with the values that its form proposes from the book.
-func (s *ContractService) answerFromBook(
+func (s *Service) answerFromBook(
 	ctx context.Context, c record.Case, t record.Task, settled purchases.Settlement,
 ) error {
 	action := cases.TaskAction{Action: procedure.ActAnswer, Answer: settled.Answer}
@@ -313,7 +313,7 @@ func (s *ContractService) answerFromBook(
 
 // findDayDone returns the day on which the work of t was done according to the book, or zero. If the settlement names
 // none, an overdue task gets that of the entry which closes it, provided that this day counts at once.
-func (s *ContractService) findDayDone(
+func (s *Service) findDayDone(
 	ctx context.Context, t record.Task, settled purchases.Settlement,
 ) (calendar.Date, error) {
 	due := cmp.Or(t.FirstDue(), t.Due)

@@ -3,7 +3,6 @@ package contracts
 import (
 	"context"
 
-	"gongzhi/internal/cases"
 	"gongzhi/internal/cases/invoices"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/purchases/contracts"
@@ -14,7 +13,7 @@ import (
 // checks a payment's invoice and payee before it is made.
 
 // ListPaidInvoices returns the invoices of all contracts, without those whose terms were altered in the database.
-func (s *ContractService) ListPaidInvoices(ctx context.Context) (uses []invoices.Use, _ error) {
+func (s *Service) ListPaidInvoices(ctx context.Context) (uses []invoices.Use, _ error) {
 	all, err := s.Contracts.Contracts(ctx)
 	if err != nil {
 		return nil, err
@@ -36,7 +35,7 @@ func (s *ContractService) ListPaidInvoices(ctx context.Context) (uses []invoices
 }
 
 // doubtInvoice adds a warning to e if it pays an invoice that is claimed or paid outside its contract.
-func (s *ContractService) doubtInvoice(ctx context.Context, b *contracts.Book, e *contracts.Entry) error {
+func (s *Service) doubtInvoice(ctx context.Context, b *contracts.Book, e *contracts.Entry) error {
 	own := invoices.Use{Unit: b.Unit, Contract: b.Number, Invoices: e.Payment.Invoices()}
 	doubts, err := s.Cases.Invoices().DoubtPaid(ctx, own)
 	e.Warnings = append(e.Warnings, doubts...)
@@ -57,7 +56,7 @@ type PayeeCheck struct {
 }
 
 // checkPayment returns the doubts that a payment would raise about its invoice and its payee. It stores nothing.
-func (s *ContractService) checkPayment(
+func (s *Service) checkPayment(
 	ctx context.Context,
 	in *rest.IDBody[PlannedPayment],
 ) (*rest.Reply[PayeeCheck], error) {

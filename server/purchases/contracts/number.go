@@ -18,7 +18,7 @@ import (
 
 // CheckTypedNumber returns a blocking finding if a task's form has a contract's number that is taken. isAsked is false
 // if the task does not ask for such a number.
-func (s *ContractService) CheckTypedNumber(
+func (s *Service) CheckTypedNumber(
 	ctx context.Context, c record.Case, t record.Task, form json.RawMessage,
 ) (_ []procedure.Finding, isAsked bool, _ error) {
 	p, _ := s.Cases.Procedure(c.Kind)
@@ -45,7 +45,7 @@ func (s *ContractService) CheckTypedNumber(
 
 // findContractByNumber returns the buyer's contract with a number, or nil. It skips void contracts and the one
 // in force of case c.
-func (s *ContractService) findContractByNumber(
+func (s *Service) findContractByNumber(
 	ctx context.Context,
 	c record.Case,
 	number string,

@@ -51,7 +51,7 @@ type publicReleasesInput struct {
 
 // loadDisclosure returns the public record of a case. It is empty for an unknown number, and for a procedure
 // without open data.
-func (s *ContractService) loadDisclosure(
+func (s *Service) loadDisclosure(
 	ctx context.Context,
 	number string,
 ) (record.Case, purchases.Disclosure, error) {
@@ -84,7 +84,7 @@ func (s *ContractService) loadDisclosure(
 // loadReleaseSources returns the notices, contract books and renewals of the purchase or call to which a case belongs,
 // and of its lots or projects, for open data. It sets pub.Unit, pub.Buyer, pub.Page and pub.Renews. It returns nil if
 // no notice was published.
-func (s *ContractService) loadReleaseSources(
+func (s *Service) loadReleaseSources(
 	ctx context.Context, number string, pub *contracts.Publication,
 ) ([]contracts.Source, error) {
 	root, d, err := s.loadDisclosure(ctx, number)
@@ -140,7 +140,7 @@ func (s *ContractService) loadReleaseSources(
 }
 
 // renewalsOf returns the first notice of each case that renews the contract of a case.
-func (s *ContractService) renewalsOf(
+func (s *Service) renewalsOf(
 	ctx context.Context, number string, d purchases.Disclosure,
 ) (notices []purchases.Notice, err error) {
 	if !slices.ContainsFunc(d.Notices, func(n purchases.Notice) bool { return n.Contract != nil }) {
@@ -159,7 +159,7 @@ func (s *ContractService) renewalsOf(
 }
 
 // booksOf returns the books of all contracts that were registered for a case, void ones too, oldest first.
-func (s *ContractService) booksOf(
+func (s *Service) booksOf(
 	ctx context.Context, number string, summaries []contracts.Summary,
 ) (books []contracts.StoredBook, err error) {
 	for _, c := range summaries {
@@ -180,7 +180,7 @@ func (s *ContractService) booksOf(
 
 // prefixOf returns the ocid (open contracting id) prefix: that of the request, else that of the unit's district,
 // else the default.
-func (s *ContractService) prefixOf(ctx context.Context, unit string, q PrefixQuery) (string, error) {
+func (s *Service) prefixOf(ctx context.Context, unit string, q PrefixQuery) (string, error) {
 	units, err := s.Access.Units(ctx)
 	if err != nil {
 		return "", err
@@ -190,7 +190,7 @@ func (s *ContractService) prefixOf(ctx context.Context, unit string, q PrefixQue
 }
 
 // contractRelease returns the current state of a contract as open data.
-func (s *ContractService) contractRelease(
+func (s *Service) contractRelease(
 	ctx context.Context,
 	in *releaseInput,
 ) (*rest.Reply[contracts.Release], error) {
@@ -219,7 +219,7 @@ func (s *ContractService) contractRelease(
 
 // publicReleases returns the public history of a purchase as Open Contracting (OCDS) releases. They are raw JSON,
 // because early releases lack fields that the release of a contract has.
-func (s *ContractService) publicReleases(
+func (s *Service) publicReleases(
 	ctx context.Context,
 	in *publicReleasesInput,
 ) (*rest.Reply[json.RawMessage], error) {
@@ -247,7 +247,7 @@ type PublicPurchase struct {
 
 // publicPurchases lists the purchases and calls that have a notice, the newest first. A page may be empty and
 // still have a next one.
-func (s *ContractService) publicPurchases(
+func (s *Service) publicPurchases(
 	ctx context.Context, in *rest.Paging,
 ) (*rest.Reply[partial.Page[PublicPurchase]], error) {
 	var page partial.Page[PublicPurchase]
@@ -300,7 +300,7 @@ type OpenDataSettings struct {
 }
 
 // prefixDistrict returns the session's district, and whether one of its posts may set the prefix there.
-func (s *ContractService) prefixDistrict(ctx context.Context) (district string, may bool, err error) {
+func (s *Service) prefixDistrict(ctx context.Context) (district string, may bool, err error) {
 	units, err := s.Access.Units(ctx)
 	for _, seat := range access.From(ctx).Seats("") {
 		if slices.Contains(prefixSetterRoles, seat.Post.Role) {
@@ -311,7 +311,7 @@ func (s *ContractService) prefixDistrict(ctx context.Context) (district string, 
 	return district, false, err
 }
 
-func (s *ContractService) getOpenDataSettings(
+func (s *Service) getOpenDataSettings(
 	ctx context.Context,
 	_ *rest.None,
 ) (*rest.Reply[OpenDataSettings], error) {
@@ -324,7 +324,7 @@ func (s *ContractService) getOpenDataSettings(
 }
 
 // setOpenData validates and stores the ocid prefix of the user's district.
-func (s *ContractService) setOpenData(
+func (s *Service) setOpenData(
 	ctx context.Context, in *rest.Body[OpenDataPrefix],
 ) (*rest.Reply[OpenDataSettings], error) {
 	district, _, err := s.prefixDistrict(ctx)

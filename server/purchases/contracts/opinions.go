@@ -13,7 +13,7 @@ import (
 // give their opinions. This file shows these to the buyer and copies them into the record of the acceptance.
 
 // loadOpinions returns the communities' answers in the contract's case about the milestone at a position, from 1.
-func (s *ContractService) loadOpinions(
+func (s *Service) loadOpinions(
 	ctx context.Context,
 	h VisibleContract,
 	milestone int,
@@ -27,7 +27,7 @@ func (s *ContractService) loadOpinions(
 
 // communityFeedback returns the communities' answers about the first milestone that awaits acceptance. Only
 // the buyer gets any.
-func (s *ContractService) communityFeedback(ctx context.Context, h VisibleContract) ([]string, error) {
+func (s *Service) communityFeedback(ctx context.Context, h VisibleContract) ([]string, error) {
 	open := slices.IndexFunc(h.Book.Stages, func(stage contracts.Stage) bool { return !stage.Settled() })
 	if !h.may.Buy || open < 0 {
 		return nil, nil
@@ -38,7 +38,7 @@ func (s *ContractService) communityFeedback(ctx context.Context, h VisibleContra
 
 // addCommunityOpinions writes into the acceptance e what the communities have said about its milestone, in the case and
 // in their records of service. It warns if one of them is dissatisfied and every item passes.
-func (s *ContractService) addCommunityOpinions(ctx context.Context, h VisibleContract, e *contracts.Entry) error {
+func (s *Service) addCommunityOpinions(ctx context.Context, h VisibleContract, e *contracts.Entry) error {
 	a := e.Acceptance
 	if a.Milestone < 1 || a.Milestone > len(h.Book.Stages) { // the book refuses it
 		return nil

@@ -17,7 +17,7 @@ import (
 )
 
 // bookPayments is the payments.Source of the contracts' books.
-type bookPayments struct{ *ContractService }
+type bookPayments struct{ *Service }
 
 // List implements payments.Source.
 func (s bookPayments) List(ctx context.Context, f payments.Filter) (rows []payments.Row, _ error) {
@@ -178,7 +178,7 @@ func (s bookPayments) Return(ctx context.Context, id string, r payments.Return) 
 
 // mayReadSlip reports whether an entry has a slip of the bank that the session may download. A slip shows the account,
 // so it is only for those who pay, review or audit.
-func (s *ContractService) mayReadSlip(ctx context.Context, h VisibleContract, seq int) (bool, error) {
+func (s *Service) mayReadSlip(ctx context.Context, h VisibleContract, seq int) (bool, error) {
 	if !h.Book.HasEntry(seq) || h.Book.Entries[seq-1].BankReturn == nil {
 		return false, nil
 	}
@@ -199,7 +199,7 @@ type slipInput struct {
 	Seq int `path:"seq" doc:"the sequence number of the entry that reports the return"`
 }
 
-func (s *ContractService) downloadSlip(ctx context.Context, in *slipInput) (*rest.Stream, error) {
+func (s *Service) downloadSlip(ctx context.Context, in *slipInput) (*rest.Stream, error) {
 	h, err := s.LoadContract(ctx, in.ID)
 	if err != nil {
 		return nil, err
@@ -224,4 +224,4 @@ func (s *ContractService) downloadSlip(ctx context.Context, in *slipInput) (*res
 }
 
 // Payments returns the payments under contracts, as a source for the list of all payments.
-func (s *ContractService) Payments() payments.Source { return bookPayments{s} }
+func (s *Service) Payments() payments.Source { return bookPayments{s} }

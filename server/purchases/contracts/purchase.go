@@ -32,7 +32,7 @@ type ContractAwaited struct {
 }
 
 // listAwaitedContracts lists the signed contracts that the session has yet to register.
-func (s *ContractService) listAwaitedContracts(
+func (s *Service) listAwaitedContracts(
 	ctx context.Context,
 	_ *rest.None,
 ) (*rest.Reply[[]ContractAwaited], error) {
@@ -108,7 +108,7 @@ func (s *ContractService) listAwaitedContracts(
 
 // ContractLink returns the link from a purchase to its contract. The id is empty if the session has yet to register the
 // contract, and the result is nil if there is nothing to open or register.
-func (s *ContractService) ContractLink(ctx context.Context, kase record.Case) (*cases.CaseContract, error) {
+func (s *Service) ContractLink(ctx context.Context, kase record.Case) (*cases.CaseContract, error) {
 	signedContract := s.Hooks[kase.Kind].SignedContract
 	if signedContract == nil {
 		return nil, nil
@@ -130,7 +130,7 @@ func (s *ContractService) ContractLink(ctx context.Context, kase record.Case) (*
 // LedgerBlockers returns a Blocker for each answer that moves the case forward, if t's stage takes its facts from
 // the contract's book. Blocker.Why is set while the book lacks the entry that the stage needs; with a nil Why the
 // answer is not blocked.
-func (s *ContractService) LedgerBlockers(
+func (s *Service) LedgerBlockers(
 	ctx context.Context, p procedure.Procedure, t record.Task,
 ) (map[procedure.Answer]cases.Blocker, error) {
 	settles := s.Hooks[p.Kind].Settles
@@ -195,7 +195,7 @@ func (s *ContractService) LedgerBlockers(
 }
 
 // describeLastEntry says in Chinese what was last entered in the book of a case.
-func (s *ContractService) describeLastEntry(ctx context.Context, number string) (string, error) {
+func (s *Service) describeLastEntry(ctx context.Context, number string) (string, error) {
 	b, err := s.loadBookOfCase(ctx, number)
 	if err != nil {
 		return "", err
@@ -204,7 +204,7 @@ func (s *ContractService) describeLastEntry(ctx context.Context, number string) 
 }
 
 // loadBookOfCase returns the book of the contract in force of a case.
-func (s *ContractService) loadBookOfCase(ctx context.Context, number string) (*contracts.Book, error) {
+func (s *Service) loadBookOfCase(ctx context.Context, number string) (*contracts.Book, error) {
 	id, err := s.FindContractID(ctx, number)
 	if err != nil {
 		return nil, err
@@ -215,7 +215,7 @@ func (s *ContractService) loadBookOfCase(ctx context.Context, number string) (*c
 // openAmendment opens the task in which a case records an entry that by has made in the book. A cashier passes it on to
 // the buyer, who keeps the case. It returns nil if the case refuses, as during a remedy, because the case asks for the
 // amendment later. It returns any other error, and the request can be repeated safely.
-func (s *ContractService) openAmendment(ctx context.Context, number, stage string, by procedure.Actor) error {
+func (s *Service) openAmendment(ctx context.Context, number, stage string, by procedure.Actor) error {
 	opened, err := s.Cases.ActOnCase(ctx, rest.CallOf(ctx), number, cases.CaseAction{
 		Action: procedure.ActAmend,
 		Stage:  stage,
@@ -238,7 +238,7 @@ func (s *ContractService) openAmendment(ctx context.Context, number, stage strin
 
 // linkToContractBook returns a link to a case's contract, with label, if set, as its text. If none is registered, it
 // links to registration.
-func (s *ContractService) linkToContractBook(ctx context.Context, number, label string) (*cases.FirstStep, error) {
+func (s *Service) linkToContractBook(ctx context.Context, number, label string) (*cases.FirstStep, error) {
 	id, err := s.FindContractID(ctx, number)
 	if id == "" {
 		return &cases.FirstStep{Label: "登记合同", Link: "/contracts/new?case=" + url.QueryEscape(number)}, err
@@ -247,14 +247,14 @@ func (s *ContractService) linkToContractBook(ctx context.Context, number, label 
 }
 
 // FindContractID returns the id of the contract in force of a case, or "".
-func (s *ContractService) FindContractID(ctx context.Context, number string) (string, error) {
+func (s *Service) FindContractID(ctx context.Context, number string) (string, error) {
 	all, err := s.Contracts.Contracts(ctx)
 	inForce := slicex.First(all, func(c contracts.Summary) bool { return c.IsInForceFor(number) })
 	return inForce.ID, err
 }
 
 // LoadSignedContract returns the contract that a case has signed, or nil.
-func (s *ContractService) LoadSignedContract(ctx context.Context, c record.Case) (*purchases.SignedContract, error) {
+func (s *Service) LoadSignedContract(ctx context.Context, c record.Case) (*purchases.SignedContract, error) {
 	return s.signedContracts.LoadCase(ctx, s.Clock.Now(), c, func() (*purchases.SignedContract, error) {
 		return s.Hooks[c.Kind].SignedContract(ctx, c.Number)
 	})

@@ -21,7 +21,7 @@ import (
 //
 // It sets the case's values and the warnings in e, and marks e for review if it departs from what the case has
 // approved, or if its signing was irregular.
-func (s *ContractService) checkTermsAgainstCase(ctx context.Context, id, replaced string, e *contracts.Entry) error {
+func (s *Service) checkTermsAgainstCase(ctx context.Context, id, replaced string, e *contracts.Entry) error {
 	terms := *e.Agreed
 	kase, err := s.Access.VisibleCase(ctx, terms.Case)
 	if err != nil {
@@ -87,7 +87,7 @@ func (s *ContractService) checkTermsAgainstCase(ctx context.Context, id, replace
 // findBookAwaitingCode returns the id of a case's contract if that was registered automatically, still follows the
 // case, and lacks the provider's credit code (its national identifier). Otherwise it returns "". A registration by
 // hand replaces such a contract.
-func (s *ContractService) findBookAwaitingCode(ctx context.Context, number string) (string, error) {
+func (s *Service) findBookAwaitingCode(ctx context.Context, number string) (string, error) {
 	id, err := s.FindContractID(ctx, number)
 	if err != nil || id == "" {
 		return "", err
@@ -102,7 +102,7 @@ func (s *ContractService) findBookAwaitingCode(ctx context.Context, number strin
 // checkTermsWithoutCase checks a contract without a case against the purchase limits, together with all other
 // purchases of its buyer and of the units merged into it. It completes the entry with its warnings and with what a
 // case would have required.
-func (s *ContractService) checkTermsWithoutCase(
+func (s *Service) checkTermsWithoutCase(
 	ctx context.Context, id string, e *contracts.Entry, who procedure.Filer, l contracts.Limits,
 ) error {
 	terms := *e.Agreed
@@ -129,7 +129,7 @@ func (s *ContractService) checkTermsWithoutCase(
 
 // checkSupplementWithoutCase checks a supplement to a contract without a case against the purchase limit, and
 // marks it for review.
-func (s *ContractService) checkSupplementWithoutCase(ctx context.Context, h VisibleContract, e *contracts.Entry) error {
+func (s *Service) checkSupplementWithoutCase(ctx context.Context, h VisibleContract, e *contracts.Entry) error {
 	b := h.Book
 	if e.Supplement == nil || b.Case != "" ||
 		slices.ContainsFunc(b.Entries, func(o contracts.Entry) bool { return o.Key == e.Key }) {
@@ -158,7 +158,7 @@ func (s *ContractService) checkSupplementWithoutCase(ctx context.Context, h Visi
 
 // otherPurchases returns the purchases that count towards a buyer's limits: those in the cases of the buyer who, and
 // those in the contract books of unit and of the units merged into it. It leaves out the contract with the given id.
-func (s *ContractService) otherPurchases(
+func (s *Service) otherPurchases(
 	ctx context.Context,
 	id, unit string,
 	who procedure.Filer,
@@ -194,7 +194,7 @@ func (s *ContractService) otherPurchases(
 // warnOfProviderCode adds a warning to e if the provider's credit code belongs to a supplier account that has another
 // name and an unrejected mandate. Only suppliers with whom the buyer deals count, or the warning would reveal who has
 // registered to bid.
-func (s *ContractService) warnOfProviderCode(ctx context.Context, e *contracts.Entry) error {
+func (s *Service) warnOfProviderCode(ctx context.Context, e *contracts.Entry) error {
 	p := e.Agreed.Provider
 	owner, _, err := s.Bidding.Store.Supplier(ctx, p.Code)
 	if procedure.AsError(err) != nil { // nobody has registered it
@@ -220,7 +220,7 @@ func (s *ContractService) warnOfProviderCode(ctx context.Context, e *contracts.E
 // checkContractInForce refuses an acceptance, a payment or an ordinary termination if a remedy has cancelled the
 // contract in its case. If the case has not cancelled the contract, it refuses a termination on the ground
 // contracts.Annulled.
-func (s *ContractService) checkContractInForce(ctx context.Context, h VisibleContract, e ContractEntry) error {
+func (s *Service) checkContractInForce(ctx context.Context, h VisibleContract, e ContractEntry) error {
 	b := h.Book
 	dependsOnContract := e.Acceptance != nil || e.Payment != nil || e.Termination != nil || e.Reduction != nil
 	if s.Hooks[h.kase.Kind].SignedContract == nil || b.Termination() != nil || !dependsOnContract {
@@ -245,7 +245,7 @@ func (s *ContractService) checkContractInForce(ctx context.Context, h VisibleCon
 
 // checkSettlement refuses to settle a grant before its project ends, unless all work is accepted: then it only
 // adds a warning to e.
-func (s *ContractService) checkSettlement(ctx context.Context, h VisibleContract, e *contracts.Entry) error {
+func (s *Service) checkSettlement(ctx context.Context, h VisibleContract, e *contracts.Entry) error {
 	b, checkSettlement := h.Book, s.Hooks[h.kase.Kind].CheckSettlement
 	if e.Settlement == nil || !b.Unsettled() || checkSettlement == nil {
 		return nil
@@ -264,7 +264,7 @@ func cancelledText(b *contracts.Book) string {
 }
 
 // isCancelledInCase reports whether a remedy has cancelled a contract. It is false if no case records the signing.
-func (s *ContractService) isCancelledInCase(ctx context.Context, h VisibleContract) (bool, error) {
+func (s *Service) isCancelledInCase(ctx context.Context, h VisibleContract) (bool, error) {
 	signedContract := s.Hooks[h.kase.Kind].SignedContract
 	if signedContract == nil {
 		return false, nil

@@ -26,7 +26,7 @@ func typedNumber(form json.RawMessage) string {
 
 // checkRenumbering refuses a user's correction of a number that is the case's, or to that of a small purchase's
 // contract.
-func (s *ContractService) checkRenumbering(ctx context.Context, contract VisibleContract, e *contracts.Entry) error {
+func (s *Service) checkRenumbering(ctx context.Context, contract VisibleContract, e *contracts.Entry) error {
 	e.Renumbering.Number = oneLine(e.Renumbering.Number)
 	if slices.ContainsFunc(contract.Book.Entries, func(o contracts.Entry) bool { return o.Key == e.Key }) {
 		return nil
@@ -45,7 +45,7 @@ func (s *ContractService) checkRenumbering(ctx context.Context, contract Visible
 
 // FollowNumber corrects the number in the book of a case's contract, if that has a number which the case no longer has.
 // It leaves alone a book that registerSigned replaces.
-func (s *ContractService) FollowNumber(ctx context.Context, c record.Case) error {
+func (s *Service) FollowNumber(ctx context.Context, c record.Case) error {
 	id, err := s.FindContractID(ctx, c.Number)
 	if err != nil || id == "" {
 		return err

@@ -23,7 +23,7 @@ var budgetReviewerRoles = []procedure.Role{procedure.StreetHead, procedure.Stree
 
 // requireSecondPerson refuses an approval from another account that the entry's author controls. The book itself
 // refuses self-approval.
-func (s *ContractService) requireSecondPerson(ctx context.Context, b *contracts.Book, r contracts.Review) error {
+func (s *Service) requireSecondPerson(ctx context.Context, b *contracts.Book, r contracts.Review) error {
 	if !r.Approved || !b.AwaitsReview(r.Seq) {
 		return nil
 	}
@@ -53,7 +53,7 @@ func (s *ContractService) requireSecondPerson(ctx context.Context, b *contracts.
 }
 
 // describeCaseDemands says in Chinese what a case would have required of a contract that has none.
-func (s *ContractService) describeCaseDemands(
+func (s *Service) describeCaseDemands(
 	ctx context.Context, t contracts.Terms, who procedure.Filer, l contracts.Limits, earlier []rules.Bought,
 ) (string, error) {
 	if t.Channel == rules.Grant {
@@ -88,7 +88,7 @@ func (s *ContractService) describeCaseDemands(
 // supplement that r reviews; it returns "" for other entries and for a contract with a case. It refuses an approval
 // with which the year's below-limit purchases would reach the purchase limit. Contracts that are not approved do not
 // count towards that sum. A contract that broke a limit when it was registered is approved only if it no longer does.
-func (s *ContractService) recheckReview(ctx context.Context, h VisibleContract, r contracts.Review) (string, error) {
+func (s *Service) recheckReview(ctx context.Context, h VisibleContract, r contracts.Review) (string, error) {
 	b := h.Book
 	if b.Case != "" || !b.IsAgreement(r.Seq) || !b.AwaitsReview(r.Seq) || b.ConcernsAlreadyPaid(r.Seq) {
 		return "", nil
@@ -142,7 +142,7 @@ func (s *ContractService) recheckReview(ctx context.Context, h VisibleContract, 
 
 // hasIndependentHead reports whether the buying street has a head today, and the author of an entry is not
 // one of its heads.
-func (s *ContractService) hasIndependentHead(
+func (s *Service) hasIndependentHead(
 	ctx context.Context,
 	b *contracts.Book,
 	author procedure.Actor,
@@ -160,7 +160,7 @@ func (s *ContractService) hasIndependentHead(
 // reviewActor returns the actor as which the session may review an entry. A contract, supplement or
 // write-off is reviewed by the head of the street or the district's government office, and by a colleague
 // only if no head is available.
-func (s *ContractService) reviewActor(
+func (s *Service) reviewActor(
 	ctx context.Context, h VisibleContract, seq int,
 ) (by procedure.Actor, may bool, err error) {
 	if !h.Book.NeedsHead(seq) {
@@ -171,14 +171,14 @@ func (s *ContractService) reviewActor(
 
 // findReverser returns the actor as which the session may reverse an entry of a closed small purchase: a superior
 // other than its author.
-func (s *ContractService) findReverser(ctx context.Context, h VisibleContract, seq int) (procedure.Actor, bool, error) {
+func (s *Service) findReverser(ctx context.Context, h VisibleContract, seq int) (procedure.Actor, bool, error) {
 	by, may, err := s.findSuperior(ctx, h, seq)
 	return by, may && by.User != h.Book.Entries[seq-1].By.User, err
 }
 
 // findSuperior returns the session's actor as the head of the street or the government office or, if the entry has no
 // independent head, as a colleague.
-func (s *ContractService) findSuperior(
+func (s *Service) findSuperior(
 	ctx context.Context, h VisibleContract, seq int,
 ) (by procedure.Actor, may bool, err error) {
 	seats := access.From(ctx).Seats("")
@@ -196,7 +196,7 @@ func (s *ContractService) findSuperior(
 }
 
 // listReviewers returns the posts that are asked to review an entry.
-func (s *ContractService) listReviewers(ctx context.Context, b *contracts.Book, seq int) ([]procedure.Holder, error) {
+func (s *Service) listReviewers(ctx context.Context, b *contracts.Book, seq int) ([]procedure.Holder, error) {
 	if !b.NeedsHead(seq) {
 		return slicex.Map(budgetReviewerRoles, func(r procedure.Role) procedure.Holder {
 			return procedure.Holder{Unit: b.Unit, Role: r}
@@ -206,7 +206,7 @@ func (s *ContractService) listReviewers(ctx context.Context, b *contracts.Book, 
 }
 
 // findReviewersOf returns the posts that review what an author enters in a book.
-func (s *ContractService) findReviewersOf(
+func (s *Service) findReviewersOf(
 	ctx context.Context, b *contracts.Book, author procedure.Actor,
 ) ([]procedure.Holder, error) {
 	if available, err := s.hasIndependentHead(ctx, b, author); err != nil || available {
@@ -252,7 +252,7 @@ func describeReviewed(b *contracts.Book, e contracts.Entry) string {
 }
 
 // contractsToReview lists the contracts with an entry that the session may review.
-func (s *ContractService) contractsToReview(ctx context.Context, _ *rest.None) (*rest.Reply[[]ContractRow], error) {
+func (s *Service) contractsToReview(ctx context.Context, _ *rest.None) (*rest.Reply[[]ContractRow], error) {
 	rows, err := s.visibleContracts(ctx, "")
 	if err != nil {
 		return nil, err

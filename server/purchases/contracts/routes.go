@@ -9,7 +9,7 @@ import (
 var writeContractPolicy = policy.Policy{Who: policy.SignedIn, Object: policy.Buys}
 
 // Routes returns the JSON routes of contracts and of open data.
-func (s *ContractService) Routes() []rest.Route {
+func (s *Service) Routes() []rest.Route {
 	return []rest.Route{
 		rest.Get("/contracts", "contracts", access.Sees, "政府购买服务合同", rest.Bind(s.listContracts)).
 			Described("金额单位均为分。列出本单位购买或为本单位服务的合同，按签订日期倒序排列。"),

@@ -8,6 +8,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/casecache"
 	"gongzhi/internal/clock"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/purchases"
@@ -20,11 +21,11 @@ import (
 
 // Service serves the contract register.
 // Its exported fields are required, unless Deps in the parent package says otherwise.
-type ContractService struct {
+type Service struct {
 	Access       *access.Directory
 	Cases        *cases.Service
 	Hooks        map[procedure.Kind]purchases.Hooks
-	Reader       ContractReader
+	Reader       Reader
 	Bidding      bidding.Safe
 	Contracts    contracts.Store
 	TableAnswers spreadsheet.Memory
@@ -40,7 +41,7 @@ type ContractService struct {
 }
 
 // Reader is the part of the store that this package reads.
-type ContractReader interface {
+type Reader interface {
 	Manned(ctx context.Context, h procedure.Holder, day string) (bool, error)
 	Holders(ctx context.Context, q record.HolderQuery) ([]procedure.Holder, error)
 	PostsOf(ctx context.Context, user, day string) ([]record.Post, error)

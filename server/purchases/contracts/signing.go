@@ -16,7 +16,7 @@ import (
 
 // examineSigning says in Chinese how the signing of the contract that e registers was irregular, or returns "". If the
 // case has reported that itself, it sets e.DoubtedInCase. Otherwise it adds the finding to e, so that the book does.
-func (s *ContractService) examineSigning(
+func (s *Service) examineSigning(
 	ctx context.Context, kase record.Case, signed purchases.SignedContract, e *contracts.Entry,
 ) (string, error) {
 	doubts, err := s.loadIrregular(ctx, kase, listSigningCodes()...)
@@ -43,7 +43,7 @@ func (s *ContractService) examineSigning(
 
 // findUnreportedLaterEnd returns the irregularity of a small purchase's term that ends later than approved, unless its
 // signing has reported that. A signing that is entered again has only the previous one to compare with.
-func (s *ContractService) findUnreportedLaterEnd(
+func (s *Service) findUnreportedLaterEnd(
 	ctx context.Context, kase record.Case, signed purchases.SignedContract,
 ) (procedure.Findings, error) {
 	if kase.Kind != purchases.Small {
@@ -62,7 +62,7 @@ func (s *ContractService) findUnreportedLaterEnd(
 }
 
 // loadIrregular returns the irregular findings of a case that stand and have one of some codes.
-func (s *ContractService) loadIrregular(
+func (s *Service) loadIrregular(
 	ctx context.Context,
 	kase record.Case,
 	codes ...string,
@@ -79,7 +79,7 @@ func (s *ContractService) loadIrregular(
 
 // findLiftedAlone returns a finding if the last correction that has ended an irregularity of the signing had no
 // confirmer. The head then still reviews the contract, so that its author cannot lift that review alone.
-func (s *ContractService) findLiftedAlone(ctx context.Context, kase record.Case) (found procedure.Findings, _ error) {
+func (s *Service) findLiftedAlone(ctx context.Context, kase record.Case) (found procedure.Findings, _ error) {
 	entries, err := s.Reader.DoubtedAnswers(ctx, kase.Number)
 	if err != nil {
 		return nil, err

@@ -15,7 +15,7 @@ import (
 // checkAgainstSmallPurchases compares the contract entry e with small purchases (小额采购), which may be paid without
 // a contract. It refuses a payment if such a purchase has used its accounting voucher, or has the contract as its own.
 // It also refuses a supplement that adds to the contract of a small purchase, because nobody would have approved it.
-func (s *ContractService) checkAgainstSmallPurchases(ctx context.Context, h VisibleContract, e *contracts.Entry) error {
+func (s *Service) checkAgainstSmallPurchases(ctx context.Context, h VisibleContract, e *contracts.Entry) error {
 	if e.Supplement != nil && h.kase.Kind == purchases.Small {
 		return procedure.Errorf(procedure.Conflict, contracts.CodePurchase,
 			"小额采购的合同金额不得超过批准的金额。追加的部分请另行办理「小额采购」，同一品目合并计算。")
@@ -47,7 +47,7 @@ const ownContractHint = "请在办件的「验收」中填写「书面合同编�
 
 // warnOfRepeatedPurchase adds a warning to e, the registration of a contract without a case, for each small purchase
 // of the buyer that may be the same purchase.
-func (s *ContractService) warnOfRepeatedPurchase(ctx context.Context, e *contracts.Entry, buyer procedure.Filer) error {
+func (s *Service) warnOfRepeatedPurchase(ctx context.Context, e *contracts.Entry, buyer procedure.Filer) error {
 	all, err := s.listSmallCases(ctx, buyer)
 	if err != nil {
 		return err
@@ -65,7 +65,7 @@ func (s *ContractService) warnOfRepeatedPurchase(ctx context.Context, e *contrac
 
 // refuseOwnContract refuses a contract without a case that has the number of a small purchase's contract. That purchase
 // is accepted and paid in its case, and would be counted twice.
-func (s *ContractService) refuseOwnContract(ctx context.Context, number string, buyer procedure.Filer) error {
+func (s *Service) refuseOwnContract(ctx context.Context, number string, buyer procedure.Filer) error {
 	c, err := s.findSmallByContract(ctx, number, buyer)
 	if c == nil {
 		return err
@@ -75,7 +75,7 @@ func (s *ContractService) refuseOwnContract(ctx context.Context, number string, 
 
 // refusePaidElsewhere refuses the payment of a contract that an earlier release has stored beside its small purchase.
 // Only a book that has begun to pay may go on, unless the case has paid too.
-func (s *ContractService) refusePaidElsewhere(ctx context.Context, book *contracts.Book, buyer procedure.Filer) error {
+func (s *Service) refusePaidElsewhere(ctx context.Context, book *contracts.Book, buyer procedure.Filer) error {
 	c, err := s.findSmallByContract(ctx, book.Number, buyer)
 	if c == nil || (book.Balances[contracts.Paid] > 0 && c.PaidOn.IsZero()) {
 		return err
@@ -89,7 +89,7 @@ func ownContractError(c purchases.SmallCase) error {
 }
 
 // findSmallByContract returns the buyer's small purchase whose own contract has a number, or nil.
-func (s *ContractService) findSmallByContract(
+func (s *Service) findSmallByContract(
 	ctx context.Context, number string, buyer procedure.Filer,
 ) (*purchases.SmallCase, error) {
 	all, err := s.listSmallCases(ctx, buyer)
@@ -103,7 +103,7 @@ func (s *ContractService) findSmallByContract(
 
 // checkOwnContract is the other direction: it blocks the form of a small purchase that names a contract with a book. It
 // takes an optimistic lock on the buyer's purchases.
-func (s *ContractService) checkOwnContract(
+func (s *Service) checkOwnContract(
 	ctx context.Context, c record.Case, form json.RawMessage,
 ) (found procedure.Findings, _ error) {
 	if err := purchases.ClaimPurchases(ctx, buyerOf(ctx, c)); err != nil {
@@ -122,7 +122,7 @@ func (s *ContractService) checkOwnContract(
 }
 
 // listSmallCases returns the small purchases of a buyer, and takes an optimistic lock on them.
-func (s *ContractService) listSmallCases(ctx context.Context, buyer procedure.Filer) (purchases.SmallCases, error) {
+func (s *Service) listSmallCases(ctx context.Context, buyer procedure.Filer) (purchases.SmallCases, error) {
 	if list := s.Hooks[purchases.Small].SmallCases; list != nil {
 		return list(ctx, buyer)
 	}

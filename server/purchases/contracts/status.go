@@ -22,7 +22,7 @@ import (
 
 // loadContractStatus returns the status of the contract of a case. It is zero if there is no case, or if its procedure
 // knows no challenges.
-func (s *ContractService) loadContractStatus(ctx context.Context, kase record.Case) (purchases.ContractStatus, error) {
+func (s *Service) loadContractStatus(ctx context.Context, kase record.Case) (purchases.ContractStatus, error) {
 	read := s.Hooks[kase.Kind].ContractStatus
 	if read == nil {
 		return purchases.ContractStatus{}, nil
@@ -31,7 +31,7 @@ func (s *ContractService) loadContractStatus(ctx context.Context, kase record.Ca
 }
 
 // applyHolds returns a book under the holds of its case: see contracts.Book.UnderHolds.
-func (s *ContractService) applyHolds(
+func (s *Service) applyHolds(
 	ctx context.Context,
 	b *contracts.Book,
 	kase record.Case,
@@ -48,7 +48,7 @@ func (s *ContractService) applyHolds(
 }
 
 // applyHoldsToSummary returns a contract's summary under the holds of its case.
-func (s *ContractService) applyHoldsToSummary(ctx context.Context, c contracts.Summary) (contracts.Summary, error) {
+func (s *Service) applyHoldsToSummary(ctx context.Context, c contracts.Summary) (contracts.Summary, error) {
 	if c.Case == "" || !c.DependsOnHolds(calendar.DateOf(s.Clock.Now())) {
 		return c, nil
 	}
@@ -74,7 +74,7 @@ const holdsWatched = 10 * 24 * time.Hour
 
 // ListPaymentsOnHold lists for auditors each payment that turns out to lie inside a hold which was entered after it. It
 // examines a purchase again only after a new event.
-func (s *ContractService) ListPaymentsOnHold(ctx context.Context) error {
+func (s *Service) ListPaymentsOnHold(ctx context.Context) error {
 	now := s.Clock.Now()
 	kinds := slicex.Filter(s.listBuyingKinds(), func(k procedure.Kind) bool { return s.Hooks[k].ContractStatus != nil })
 	recent, unread := s.Cases.Lists.RecentCases(ctx, kinds, nil, now.Add(-holdsWatched))
@@ -84,7 +84,7 @@ func (s *ContractService) ListPaymentsOnHold(ctx context.Context) error {
 	}))
 }
 
-func (s *ContractService) listPaidOnHold(ctx context.Context, kase record.Case) error {
+func (s *Service) listPaidOnHold(ctx context.Context, kase record.Case) error {
 	id, err := s.FindContractID(ctx, kase.Number)
 	if err != nil || id == "" {
 		return err
@@ -106,7 +106,7 @@ func (s *ContractService) listPaidOnHold(ctx context.Context, kase record.Case) 
 
 // checkPaymentAgainstHolds refuses a payment whose day falls into a hold. An earlier one that is entered during a hold
 // gets a doubt, so that an untrue day does not pass unseen. So does one with the first day of an ended hold.
-func (s *ContractService) checkPaymentAgainstHolds(
+func (s *Service) checkPaymentAgainstHolds(
 	ctx context.Context, contract VisibleContract, request ContractEntry, entry *contracts.Entry,
 ) error {
 	if request.Payment == nil || isRepeatedEntry(contract.Book, *entry) {
@@ -138,7 +138,7 @@ func isRepeatedEntry(book *contracts.Book, entry contracts.Entry) bool {
 
 // applyContractStatus adds the warnings of a contract's status to the duty d for a payment or an acceptance, and lets d
 // begin when the last hold has ended. It returns false while a hold lasts, since nobody owes that work then.
-func (s *ContractService) applyContractStatus(
+func (s *Service) applyContractStatus(
 	ctx context.Context, kase record.Case, o contracts.Obligation, d *awaited.Duty,
 ) (isOwed bool, err error) {
 	if o.Kind != contracts.ToPay && o.Kind != contracts.ToAccept {
@@ -159,7 +159,7 @@ func (s *ContractService) applyContractStatus(
 }
 
 // listCautions returns the warnings of a contract's status, for its page.
-func (s *ContractService) listCautions(ctx context.Context, contract VisibleContract) ([]string, error) {
+func (s *Service) listCautions(ctx context.Context, contract VisibleContract) ([]string, error) {
 	isReplaced := contract.Book.Termination() != nil && contract.Book.Termination().Ground == contracts.Annulled
 	if contract.Book.Void || isReplaced { // the status is that of the case's next contract
 		return nil, nil

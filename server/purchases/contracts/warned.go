@@ -11,7 +11,7 @@ import (
 
 // findSuperiorsToTell returns who is notified if an author's entry is listed as doubtful: the head of the subdistrict
 // office or, if the author is a head, the district government's office.
-func (s *ContractService) findSuperiorsToTell(
+func (s *Service) findSuperiorsToTell(
 	ctx context.Context, b *contracts.Book, author procedure.Actor,
 ) ([]procedure.Holder, error) {
 	reviewers, err := s.findReviewersOf(ctx, b, author)
@@ -19,7 +19,7 @@ func (s *ContractService) findSuperiorsToTell(
 }
 
 // doubtApproval adds a doubt to a payment that goes beyond the approved terms, or that only its payer has approved.
-func (s *ContractService) doubtApproval(ctx context.Context, h VisibleContract, e *contracts.Entry) error {
+func (s *Service) doubtApproval(ctx context.Context, h VisibleContract, e *contracts.Entry) error {
 	approved, err := s.loadApprovedTerms(ctx, h.kase, h.Book.Entries[0])
 	if err != nil {
 		return err

@@ -78,7 +78,7 @@ var errNotBuying = procedure.Errorf(procedure.Forbidden, "contract.forbidden",
 	"仅购买服务的街道可登记合同、验收和支付；出纳可登记支付，社区可填写服务记录。请切换到相应的岗位。")
 
 // periodEnd returns the last day of a period of n units that is counted from day.
-func (s *ContractService) periodEnd(
+func (s *Service) periodEnd(
 	ctx context.Context,
 	day calendar.Date,
 	n int,
@@ -97,7 +97,7 @@ func (s *ContractService) periodEnd(
 
 // loadLimits returns the limits on a unit's contract: those that its case was filed with, or without a case those in
 // force in the district.
-func (s *ContractService) loadLimits(ctx context.Context, unit, number string) (contracts.Limits, error) {
+func (s *Service) loadLimits(ctx context.Context, unit, number string) (contracts.Limits, error) {
 	units, err := s.Access.Units(ctx)
 	if err != nil {
 		return contracts.Limits{}, err
@@ -127,7 +127,7 @@ func requestKey(ctx context.Context) string {
 
 // appendEntry stamps e with actor and time and, unless it has one, the request's key. It appends it to book id, and
 // returns the book. of.Unit and of.Case pick the limits.
-func (s *ContractService) appendEntry(
+func (s *Service) appendEntry(
 	ctx context.Context, id string, by procedure.Actor, of contracts.Terms, e contracts.Entry,
 ) (*contracts.Book, error) {
 	limits, err := s.loadLimits(ctx, of.Unit, of.Case)
@@ -154,7 +154,7 @@ func newContractID(by, key any) string {
 
 // streetOfTerms returns the street that a new contract belongs to: that of its purchase, or else of
 // its first community.
-func (s *ContractService) streetOfTerms(
+func (s *Service) streetOfTerms(
 	ctx context.Context,
 	terms contracts.Terms,
 	units map[string]record.Unit,
@@ -170,7 +170,7 @@ func (s *ContractService) streetOfTerms(
 
 // registerContract checks a new contract's terms, creates its book, notifies any reviewers, and returns
 // the contract's page.
-func (s *ContractService) registerContract(
+func (s *Service) registerContract(
 	ctx context.Context, in *rest.Body[contracts.Terms],
 ) (*rest.Reply[ContractView], error) {
 	return procedure.WithClaims(ctx, s.Cases.Reader, func(ctx context.Context) (*rest.Reply[ContractView], error) {
@@ -181,7 +181,7 @@ func (s *ContractService) registerContract(
 // attemptRegistration is one attempt of registerContract: it checks the user's right and the terms, creates the book
 // and notifies any reviewers. It calls purchases.ClaimPurchases, so that concurrent purchases of the buyer are checked
 // one after another.
-func (s *ContractService) attemptRegistration(
+func (s *Service) attemptRegistration(
 	ctx context.Context, in *rest.Body[contracts.Terms],
 ) (*rest.Reply[ContractView], error) {
 	units, err := s.Access.Units(ctx)
@@ -232,7 +232,7 @@ func (s *ContractService) attemptRegistration(
 
 // openBook checks the terms in entry against their case or the purchase limits, creates the book id, and notifies any
 // reviewers. Call it within procedure.WithClaims.
-func (s *ContractService) openBook(ctx context.Context, id string, by procedure.Actor, entry contracts.Entry) error {
+func (s *Service) openBook(ctx context.Context, id string, by procedure.Actor, entry contracts.Entry) error {
 	terms := entry.Agreed
 	limits, err := s.loadLimits(ctx, terms.Unit, terms.Case)
 	if err != nil {
@@ -304,7 +304,7 @@ func (s *ContractService) openBook(ctx context.Context, id string, by procedure.
 	return err
 }
 
-func (s *ContractService) writeContract(
+func (s *Service) writeContract(
 	ctx context.Context, in *rest.IDBody[ContractEntry],
 ) (*rest.Reply[ContractView], error) {
 	return s.writeEntry(ctx, in.ID, in.Body)
@@ -312,7 +312,7 @@ func (s *ContractService) writeContract(
 
 // writeEntry adds an entry to a contract's book (see attemptEntry), serialised with other writes to the
 // buyer's purchases.
-func (s *ContractService) writeEntry(
+func (s *Service) writeEntry(
 	ctx context.Context,
 	id string,
 	request ContractEntry,
@@ -331,7 +331,7 @@ func (s *ContractService) writeEntry(
 
 // attemptEntry checks the user's right and the entry, computes its payment deadline, appends it, requests any review or
 // amendment that it needs, and closes the task that has waited for it. It is one attempt of writeEntry.
-func (s *ContractService) attemptEntry(
+func (s *Service) attemptEntry(
 	ctx context.Context, id string, request ContractEntry,
 ) (*rest.Reply[ContractView], error) {
 	contract, err := s.LoadContract(ctx, id)
@@ -403,7 +403,7 @@ func (e ContractEntry) toEntry(key string) contracts.Entry {
 }
 
 // findEntryActor returns the actor as whom the session makes an entry, or an error if it has no right to make it.
-func (s *ContractService) findEntryActor(
+func (s *Service) findEntryActor(
 	ctx context.Context, contract VisibleContract, entry contracts.Entry,
 ) (by procedure.Actor, err error) {
 	var may bool
@@ -445,7 +445,7 @@ func (s *ContractService) findEntryActor(
 
 // checkAndCompleteEntry checks an entry against the contract, its case and the rules, and fills in what the server
 // derives.
-func (s *ContractService) checkAndCompleteEntry(
+func (s *Service) checkAndCompleteEntry(
 	ctx context.Context, contract VisibleContract, request ContractEntry, entry *contracts.Entry,
 ) error {
 	if request.Renumbering != nil {
@@ -507,7 +507,7 @@ func (s *ContractService) checkAndCompleteEntry(
 }
 
 // checkReviewEntry requires a second person for a review, checks the reviewed entry again, and sets entry.Demands.
-func (s *ContractService) checkReviewEntry(
+func (s *Service) checkReviewEntry(
 	ctx context.Context, contract VisibleContract, review contracts.Review, entry *contracts.Entry,
 ) (err error) {
 	if err := s.requireSecondPerson(ctx, contract.Book, review); err != nil {
@@ -519,7 +519,7 @@ func (s *ContractService) checkReviewEntry(
 
 // requestFollowUp opens the amendment task that the entry with the request key needs in the contract's case, if any.
 // A supplement is published although it awaits its review, because it has been signed. b must contain that entry.
-func (s *ContractService) requestFollowUp(
+func (s *Service) requestFollowUp(
 	ctx context.Context,
 	kind procedure.Kind,
 	b *contracts.Book,
@@ -549,7 +549,7 @@ type scheduleInput struct {
 }
 
 // scheduleTemplate returns an empty workbook for the milestones of a contract.
-func (s *ContractService) scheduleTemplate(context.Context, *rest.None) (*rest.Stream, error) {
+func (s *Service) scheduleTemplate(context.Context, *rest.None) (*rest.Stream, error) {
 	content, err := contracts.Template()
 	if err != nil {
 		return nil, err
@@ -560,7 +560,7 @@ func (s *ContractService) scheduleTemplate(context.Context, *rest.None) (*rest.S
 // readSchedule parses an uploaded table of milestones, and returns them with suggested corrections. It does not store
 // the milestones. If the table has no errors or open questions, it saves the meanings of the columns at once, because
 // the page copies the milestones into its form without a further request.
-func (s *ContractService) readSchedule(
+func (s *Service) readSchedule(
 	ctx context.Context,
 	in *scheduleInput,
 ) (*rest.Reply[contracts.Schedule], error) {

@@ -10,6 +10,6 @@ import (
 
 func TestAPeriodNeedsItsFirstDay(t *testing.T) {
 	t.Parallel()
-	_, err := new(ContractService).periodEnd(t.Context(), calendar.Date{}, 5, "workday")
+	_, err := new(Service).periodEnd(t.Context(), calendar.Date{}, 5, "workday")
 	require.ErrorContains(t, err, "请填写日期")
 }

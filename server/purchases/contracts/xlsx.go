@@ -20,7 +20,7 @@ type contractsExportInput struct {
 
 // exportContracts returns a workbook with a row for each contract that the session sees, and with their payments by
 // year.
-func (s *ContractService) exportContracts(ctx context.Context, in *contractsExportInput) (*rest.Stream, error) {
+func (s *Service) exportContracts(ctx context.Context, in *contractsExportInput) (*rest.Stream, error) {
 	rows, err := s.visibleContracts(ctx, in.Unit)
 	if err != nil {
 		return nil, err
@@ -85,7 +85,7 @@ func (s *ContractService) exportContracts(ctx context.Context, in *contractsExpo
 
 // loadBookForExport returns a contract's book. It is empty if even its terms were altered in the database, so that only
 // the contract's summary can be exported.
-func (s *ContractService) loadBookForExport(ctx context.Context, id string) (*contracts.Book, error) {
+func (s *Service) loadBookForExport(ctx context.Context, id string) (*contracts.Book, error) {
 	book, err := s.Contracts.Contract(ctx, id)
 	if procedure.AsError(err) != nil {
 		return &contracts.Book{}, nil
@@ -139,7 +139,7 @@ type contractExportInput struct {
 
 // exportContract returns a workbook of one contract: its milestones item by item, its entries, its postings and its
 // payments by year.
-func (s *ContractService) exportContract(ctx context.Context, in *contractExportInput) (*rest.Stream, error) {
+func (s *Service) exportContract(ctx context.Context, in *contractExportInput) (*rest.Stream, error) {
 	h, err := s.LoadContract(ctx, in.ID)
 	if err != nil {
 		return nil, err

@@ -68,7 +68,7 @@ func shownNoticeVersion(form rest.Form) int {
 }
 
 // registerSupplier creates a supplier's account and signs it in. It limits the registrations from one network address.
-func (s *SupplierService) registerSupplier(ctx context.Context, visit supplierVisit) (supplierPage, error) {
+func (s *Service) registerSupplier(ctx context.Context, visit supplierVisit) (supplierPage, error) {
 	page := registerPage(visit.form)
 	if err := s.Auth.MayHaveSession(visit.Request); err != nil {
 		return page, err
@@ -98,8 +98,13 @@ func (s *SupplierService) registerSupplier(ctx context.Context, visit supplierVi
 	if err != nil {
 		return page, err
 	}
-	allowed, err := s.Auth.Throttle(ctx, "register "+tenders.SuppliersPath, s.Proxies.Client(visit.Request), auth.LockFor,
-		MaxRegistered)
+	allowed, err := s.Auth.Throttle(
+		ctx,
+		"register "+tenders.SuppliersPath,
+		s.Proxies.Client(visit.Request),
+		auth.LockFor,
+		MaxRegistered,
+	)
 	if err != nil {
 		return page, err
 	}
@@ -134,7 +139,7 @@ var errSupplierLogin = rest.NewProblem(http.StatusUnauthorized, "login.failed",
 	"统一社会信用代码或密码不正确。密码被重设的，原密码已失效，请点击「忘记密码」。连续输错 5 次，15 分钟内将限制登录。")
 
 // supplierLogin checks a supplier's credit code and password, and starts its session.
-func (s *SupplierService) supplierLogin(ctx context.Context, v supplierVisit) (supplierPage, error) {
+func (s *Service) supplierLogin(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page := loginPage(v.form)
 	if err := s.Auth.MayHaveSession(v.Request); err != nil {
 		return page, err
@@ -160,6 +165,6 @@ func (s *SupplierService) supplierLogin(ctx context.Context, v supplierVisit) (s
 	return redirectBack(v.form), s.signInSupplier(ctx, who, hash)
 }
 
-func (s *SupplierService) supplierLogout(ctx context.Context, _ supplierVisit) (supplierPage, error) {
+func (s *Service) supplierLogout(ctx context.Context, _ supplierVisit) (supplierPage, error) {
 	return supplierPage{next: tenders.SuppliersPath}, auth.SignOut(ctx)
 }

@@ -81,7 +81,7 @@ func (d *Dealings) addSealedRound(tender tenderView) {
 }
 
 // dealingsIn returns the dealings that a buyer has with the given suppliers through its tenders.
-func (s *SupplierService) dealingsIn(ctx context.Context, tenders []tenderView, suppliers []string) (Dealings, error) {
+func (s *Service) dealingsIn(ctx context.Context, tenders []tenderView, suppliers []string) (Dealings, error) {
 	found := Dealings{lastOpened: map[string]time.Time{}}
 	for _, tender := range tenders {
 		found.addSealedRound(tender)
@@ -96,7 +96,7 @@ func (s *SupplierService) dealingsIn(ctx context.Context, tenders []tenderView, 
 }
 
 // buyerDealings is dealingsIn for the buyer's own request. A write fails if one of the tenders cannot be read.
-func (s *SupplierService) buyerDealings(
+func (s *Service) buyerDealings(
 	ctx context.Context,
 	tenders []tenderView,
 	suppliers []string,
@@ -110,7 +110,7 @@ func (s *SupplierService) buyerDealings(
 }
 
 // addLetterWriters adds those of the suppliers who have written to the buyer about a tender.
-func (s *SupplierService) addLetterWriters(
+func (s *Service) addLetterWriters(
 	ctx context.Context,
 	found *Dealings,
 	tender tenderView,
@@ -131,7 +131,7 @@ func (s *SupplierService) addLetterWriters(
 }
 
 // addOpenedBidders adds those of the suppliers who have an offer in an opened round of a tender.
-func (s *SupplierService) addOpenedBidders(
+func (s *Service) addOpenedBidders(
 	ctx context.Context,
 	found *Dealings,
 	tender tenderView,
@@ -156,7 +156,7 @@ func (s *SupplierService) addOpenedBidders(
 }
 
 // UnitDealings returns the dealings of a street, including those of units merged into it.
-func (s *SupplierService) UnitDealings(ctx context.Context, street string, suppliers ...string) (Dealings, error) {
+func (s *Service) UnitDealings(ctx context.Context, street string, suppliers ...string) (Dealings, error) {
 	units, err := s.Access.Units(ctx)
 	if err != nil {
 		return Dealings{}, err
@@ -172,7 +172,7 @@ func (s *SupplierService) UnitDealings(ctx context.Context, street string, suppl
 
 // ownDealings returns the dealings of the streets for which the session buys. A deputy gets only those of the tenders
 // that are handed over to him, but the sealed rounds of the others withhold mandates from him too.
-func (s *SupplierService) ownDealings(ctx context.Context, suppliers ...string) (Dealings, error) {
+func (s *Service) ownDealings(ctx context.Context, suppliers ...string) (Dealings, error) {
 	tenders, err := s.loadTenders(ctx, nil)
 	if err != nil {
 		return Dealings{}, err
@@ -213,7 +213,7 @@ func (s *SupplierService) ownDealings(ctx context.Context, suppliers ...string) 
 
 // LoadDealtSupplier returns a supplier with whom the user's streets have dealings, and its visible mandate. Any other
 // supplier is not found.
-func (s *SupplierService) LoadDealtSupplier(ctx context.Context, id string) (known bidding.Known, err error) {
+func (s *Service) LoadDealtSupplier(ctx context.Context, id string) (known bidding.Known, err error) {
 	own, err := s.ownDealings(ctx, id)
 	if err != nil {
 		return known, err
@@ -232,7 +232,7 @@ func (s *SupplierService) LoadDealtSupplier(ctx context.Context, id string) (kno
 }
 
 // dealingsByStreet returns the dealings of each unit that deals with a supplier, by the unit's code.
-func (s *SupplierService) dealingsByStreet(
+func (s *Service) dealingsByStreet(
 	ctx context.Context, all []tenderView, supplier string,
 ) (map[string]Dealings, error) {
 	byUnit := map[string][]tenderView{}

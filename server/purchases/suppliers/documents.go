@@ -23,7 +23,7 @@ type documentLink struct {
 }
 
 // addDocuments adds to the page of a purchase its documents, and the replies to the visitor's letters.
-func (s *SupplierService) addDocuments(ctx context.Context, page *supplierPage, who *bidding.Supplier) error {
+func (s *Service) addDocuments(ctx context.Context, page *supplierPage, who *bidding.Supplier) error {
 	numbers := []string{page.Tender.Number}
 	if who != nil {
 		letters, err := s.Bidding.Store.Letters(ctx, page.Tender.Number)
@@ -55,7 +55,7 @@ func (s *SupplierService) addDocuments(ctx context.Context, page *supplierPage, 
 
 // supplierDocumentLinks lists the documents of a purchase, or of a supplier's challenge to it (质疑), that a supplier
 // may read, the newest first. who is nil without a login.
-func (s *SupplierService) supplierDocumentLinks(
+func (s *Service) supplierDocumentLinks(
 	ctx context.Context, number string, who *bidding.Supplier,
 ) (links []documentLink, err error) {
 	_, issued, err := s.Tenders.LoadIssuedDocuments(ctx, number, who)
@@ -74,7 +74,7 @@ func (s *SupplierService) supplierDocumentLinks(
 
 // sendSupplierDocument serves the document that the URL names as a Word file, if it is public or
 // addressed to the visitor.
-func (s *SupplierService) sendSupplierDocument(ctx context.Context, g *gin.Context) error {
+func (s *Service) sendSupplierDocument(ctx context.Context, g *gin.Context) error {
 	who, err := s.signedInSupplier(ctx)
 	if err != nil {
 		return err

@@ -23,7 +23,7 @@ type finalView struct {
 
 // ownFinals returns the rounds of final prices after the offer round no to which a supplier was invited,
 // the last one first.
-func (s *SupplierService) ownFinals(
+func (s *Service) ownFinals(
 	ctx context.Context, t tenderView, no int, who *bidding.Supplier,
 ) (own []finalView, err error) {
 	finals, err := s.Tenders.FinalRounds(ctx, t.Number, t.Tender, no)
@@ -61,7 +61,7 @@ func (s *SupplierService) ownFinals(
 
 // finalDue returns, as text, the deadline of the running round of final prices if the supplier is invited and has
 // not answered, or "".
-func (s *SupplierService) finalDue(ctx context.Context, t tenderView, who *bidding.Supplier) (string, error) {
+func (s *Service) finalDue(ctx context.Context, t tenderView, who *bidding.Supplier) (string, error) {
 	calls := t.last.Finals
 	if len(calls) == 0 || calls[len(calls)-1].Ended {
 		return "", nil
@@ -74,7 +74,7 @@ func (s *SupplierService) finalDue(ctx context.Context, t tenderView, who *biddi
 }
 
 // loadFinalPage returns the page of a purchase and its last round of final prices. It refuses if none has been called.
-func (s *SupplierService) loadFinalPage(
+func (s *Service) loadFinalPage(
 	ctx context.Context,
 	v supplierVisit,
 ) (page supplierPage, f bidding.Final, err error) {
@@ -94,7 +94,7 @@ func (s *SupplierService) loadFinalPage(
 }
 
 // previewFinalPrice shows a final price for confirmation. It stores nothing.
-func (s *SupplierService) previewFinalPrice(ctx context.Context, v supplierVisit) (supplierPage, error) {
+func (s *Service) previewFinalPrice(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page, f, err := s.loadFinalPage(ctx, v)
 	if err != nil {
 		return page, err
@@ -124,7 +124,7 @@ func (s *SupplierService) previewFinalPrice(ctx context.Context, v supplierVisit
 	return page, nil
 }
 
-func (s *SupplierService) submitFinalPrice(ctx context.Context, v supplierVisit) (supplierPage, error) {
+func (s *Service) submitFinalPrice(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page, f, err := s.loadFinalPage(ctx, v)
 	if err != nil {
 		return page, err
@@ -139,7 +139,7 @@ func (s *SupplierService) submitFinalPrice(ctx context.Context, v supplierVisit)
 
 // leaveNegotiation stores, sealed, a supplier's statement that it leaves the negotiation instead of
 // naming a final price.
-func (s *SupplierService) leaveNegotiation(ctx context.Context, v supplierVisit) (supplierPage, error) {
+func (s *Service) leaveNegotiation(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page, f, err := s.loadFinalPage(ctx, v)
 	if err != nil {
 		return page, err

@@ -61,7 +61,7 @@ func viewKnownSupplier(k bidding.Known) KnownSupplier {
 
 // listSuppliers lists the suppliers with whom the session deals: first those whose mandate awaits review,
 // then by credit code.
-func (s *SupplierService) listSuppliers(ctx context.Context, _ *rest.None) (*rest.Reply[[]KnownSupplier], error) {
+func (s *Service) listSuppliers(ctx context.Context, _ *rest.None) (*rest.Reply[[]KnownSupplier], error) {
 	all, err := s.Bidding.Store.Suppliers(ctx)
 	if err != nil {
 		return nil, err
@@ -117,7 +117,7 @@ type MandateVerdict struct {
 
 // reviewMandate stores the user's verdict on a supplier's mandate. It refuses if the supplier has
 // replaced that mandate.
-func (s *SupplierService) reviewMandate(ctx context.Context, in *verdictInput) (*rest.Reply[KnownSupplier], error) {
+func (s *Service) reviewMandate(ctx context.Context, in *verdictInput) (*rest.Reply[KnownSupplier], error) {
 	k, err := s.LoadDealtSupplier(ctx, in.ID)
 	if err != nil {
 		return nil, err
@@ -137,7 +137,7 @@ func (s *SupplierService) reviewMandate(ctx context.Context, in *verdictInput) (
 	return rest.Answer(viewKnownSupplier(bidding.Known{Supplier: k.Supplier, Mandate: m})), err
 }
 
-func (s *SupplierService) downloadMandate(ctx context.Context, in *mandateInput) (*rest.Stream, error) {
+func (s *Service) downloadMandate(ctx context.Context, in *mandateInput) (*rest.Stream, error) {
 	k, err := s.LoadDealtSupplier(ctx, in.ID)
 	if err != nil {
 		return nil, err

@@ -37,7 +37,7 @@ type ownLetter struct {
 }
 
 // ownLetters returns the letters that a supplier has written about a purchase.
-func (s *SupplierService) ownLetters(
+func (s *Service) ownLetters(
 	ctx context.Context,
 	number string,
 	who *bidding.Supplier,
@@ -91,7 +91,7 @@ func (s *SupplierService) ownLetters(
 
 // addLetterProgress sets v.State from the case with that number, which was filed for the letter. If it is closed,
 // it adds the answer.
-func (s *SupplierService) addLetterProgress(ctx context.Context, number string, v *ownLetter) error {
+func (s *Service) addLetterProgress(ctx context.Context, number string, v *ownLetter) error {
 	v.State = "已登记，编号 " + number + "，正在办理。"
 	desk, err := s.Reader.CaseDesk(ctx, access.Everything, number)
 	if procedure.AsError(err) != nil { // it has not started yet
@@ -106,7 +106,7 @@ func (s *SupplierService) addLetterProgress(ctx context.Context, number string, 
 
 // sendLetter validates and stores a supplier's letter, notifies the buyer, and starts the letter's own case unless it
 // is about a call for projects.
-func (s *SupplierService) sendLetter(ctx context.Context, v supplierVisit) (supplierPage, error) {
+func (s *Service) sendLetter(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page, err := s.loadTenderPage(ctx, v)
 	if err = cmp.Or(err, v.unread); err != nil {
 		return page, err

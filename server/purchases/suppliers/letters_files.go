@@ -52,7 +52,7 @@ func checkEnclosures(page supplierPage, sent []rest.FormFile, earlier []ownLette
 }
 
 // letterAttachments returns the attachments of a letter, or none if it has not been filed as a case.
-func (s *SupplierService) letterAttachments(ctx context.Context, l bidding.Letter) ([]record.Attachment, error) {
+func (s *Service) letterAttachments(ctx context.Context, l bidding.Letter) ([]record.Attachment, error) {
 	filed, err := s.Reader.Command(ctx, l.Key())
 	if procedure.AsError(err) != nil {
 		return nil, nil
@@ -65,7 +65,7 @@ func (s *SupplierService) letterAttachments(ctx context.Context, l bidding.Lette
 
 // addAnswer adds the answer that closed the case of a letter, with its files. The advice of added signers
 // is not part of it.
-func (s *SupplierService) addAnswer(ctx context.Context, desk record.Desk, v *ownLetter) error {
+func (s *Service) addAnswer(ctx context.Context, desk record.Desk, v *ownLetter) error {
 	h, err := procedure.ReadState(ctx, s.Reader, desk.Case.Number, purchases.FoldHistory)
 	if err != nil {
 		return err
@@ -90,7 +90,7 @@ func (s *SupplierService) addAnswer(ctx context.Context, desk record.Desk, v *ow
 }
 
 // sendLetterFile sends a supplier a file of one of its letters, or of the answer to one.
-func (s *SupplierService) sendLetterFile(ctx context.Context, g *gin.Context) error {
+func (s *Service) sendLetterFile(ctx context.Context, g *gin.Context) error {
 	who, err := s.signedInSupplier(ctx)
 	if err != nil {
 		return err
@@ -114,7 +114,7 @@ func (s *SupplierService) sendLetterFile(ctx context.Context, g *gin.Context) er
 	return s.sendAttachment(ctx, g, files[i])
 }
 
-func (s *SupplierService) sendAttachment(ctx context.Context, g *gin.Context, a record.Attachment) error {
+func (s *Service) sendAttachment(ctx context.Context, g *gin.Context, a record.Attachment) error {
 	content, err := s.Cases.Blobs.Open(ctx, a.SHA256)
 	if err != nil {
 		return err

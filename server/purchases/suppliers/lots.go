@@ -25,7 +25,7 @@ func (p supplierPage) Divided() bool { return len(p.Lots) > 0 && p.Tender.Projec
 
 // supplierLots returns all lots of the purchase that t is or belongs to, each with its public status for
 // the supplier who.
-func (s *SupplierService) supplierLots(
+func (s *Service) supplierLots(
 	ctx context.Context,
 	t tenderView,
 	who *bidding.Supplier,
@@ -59,7 +59,7 @@ func (s *SupplierService) supplierLots(
 
 // addLotStatus sets v.Path and v.Status once the lot has invited suppliers. The status also says if the given
 // supplier has bid.
-func (s *SupplierService) addLotStatus(ctx context.Context, v *lotView, who *bidding.Supplier) error {
+func (s *Service) addLotStatus(ctx context.Context, v *lotView, who *bidding.Supplier) error {
 	c, err := s.Reader.Case(ctx, access.Everything, v.Case)
 	if err != nil {
 		return err

@@ -33,7 +33,7 @@ func viewMandate(m bidding.Mandate) *mandateView {
 }
 
 // mandatePage returns the page with a supplier's mandate and password resets, and all its mandates.
-func (s *SupplierService) mandatePage(ctx context.Context, v supplierVisit) (supplierPage, bidding.Mandates, error) {
+func (s *Service) mandatePage(ctx context.Context, v supplierVisit) (supplierPage, bidding.Mandates, error) {
 	all, err := s.Bidding.Store.Mandates(ctx, v.who.ID)
 	form := v.form
 	if form.Values == nil {
@@ -47,7 +47,7 @@ func (s *SupplierService) mandatePage(ctx context.Context, v supplierVisit) (sup
 	return page, all, err
 }
 
-func (s *SupplierService) showMandate(ctx context.Context, v supplierVisit) (supplierPage, error) {
+func (s *Service) showMandate(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page, all, err := s.mandatePage(ctx, v)
 	if v.Query("done") != "" && len(all) > 0 {
 		page.Done = "授权委托书已上传。"
@@ -57,7 +57,7 @@ func (s *SupplierService) showMandate(ctx context.Context, v supplierVisit) (sup
 
 // uploadMandate stores a letter of authorisation with the organisation's stamp, and notifies the streets that may
 // review it. Nothing records from which purchase the supplier comes.
-func (s *SupplierService) uploadMandate(ctx context.Context, v supplierVisit) (supplierPage, error) {
+func (s *Service) uploadMandate(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page, earlier, err := s.mandatePage(ctx, v)
 	if err = cmp.Or(err, v.unread); err != nil {
 		return page, err
@@ -112,7 +112,7 @@ func (s *SupplierService) uploadMandate(ctx context.Context, v supplierVisit) (s
 
 // notifyOfMandate tells the streets that may see a supplier's last mandate that it awaits review, without naming a
 // purchase. The deduplication key is the first mandate since the last review, so a street gets the message once.
-func (s *SupplierService) notifyOfMandate(ctx context.Context, all bidding.Mandates) error {
+func (s *Service) notifyOfMandate(ctx context.Context, all bidding.Mandates) error {
 	first := len(all)
 	for first > 0 && all[first-1].Trust() == bidding.Waiting {
 		first--

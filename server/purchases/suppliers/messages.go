@@ -67,7 +67,7 @@ type notifyProgress struct {
 // NotifySuppliers queues a mail or an SMS for each supplier whom an event since its last run concerns. A message only
 // points to the suppliers' pages. A purchase that fails is named in the error, and is alone in being read again from
 // where it was. It does nothing if neither channel is configured.
-func (s *SupplierService) NotifySuppliers(ctx context.Context) error {
+func (s *Service) NotifySuppliers(ctx context.Context) error {
 	if s.describeCodeChannels() == "" {
 		return nil
 	}
@@ -102,7 +102,7 @@ func (s *SupplierService) NotifySuppliers(ctx context.Context) error {
 }
 
 // notifyOfEventsSince calls notifyOfEvent for the recent events of a purchase, if it has invited suppliers.
-func (s *SupplierService) notifyOfEventsSince(ctx context.Context, c record.Case, since time.Time) error {
+func (s *Service) notifyOfEventsSince(ctx context.Context, c record.Case, since time.Time) error {
 	tender, invites, err := s.Tenders.LoadTender(ctx, c)
 	if err != nil || !invites {
 		return err
@@ -119,7 +119,7 @@ func (s *SupplierService) notifyOfEventsSince(ctx context.Context, c record.Case
 }
 
 // notifyOfEvent queues a message for each supplier whom an event of a tender concerns.
-func (s *SupplierService) notifyOfEvent(ctx context.Context, t tenderView, e procedure.Event) error {
+func (s *Service) notifyOfEvent(ctx context.Context, t tenderView, e procedure.Event) error {
 	_, _, to, err := s.composeMessage(ctx, t, e)
 	if err != nil || len(to) == 0 {
 		return err
@@ -145,7 +145,7 @@ func (s *SupplierService) notifyOfEvent(ctx context.Context, t tenderView, e pro
 // notifyOfReset queues the message that officials have requested or confirmed a new password. It also queues one for a
 // credit code without an account, because the time taken must not reveal whether there is one. The reset is already
 // stored, so a failure is only logged.
-func (s *SupplierService) notifyOfReset(ctx context.Context, r bidding.Recovery) {
+func (s *Service) notifyOfReset(ctx context.Context, r bidding.Recovery) {
 	who, err := s.findSupplier(ctx, r.Code)
 	if err == nil {
 		err = s.queueMessage(ctx, who, messageRef{Reset: r.ID, Code: r.Code, Confirmed: r.Confirmed})
@@ -156,7 +156,7 @@ func (s *SupplierService) notifyOfReset(ctx context.Context, r bidding.Recovery)
 }
 
 // queueMessage queues the mail or SMS to a supplier that ref identifies, unless the outbox already has it.
-func (s *SupplierService) queueMessage(ctx context.Context, who bidding.Supplier, ref messageRef) error {
+func (s *Service) queueMessage(ctx context.Context, who bidding.Supplier, ref messageRef) error {
 	encoded, err := json.Marshal(ref)
 	if err != nil {
 		return err
@@ -171,7 +171,7 @@ func (s *SupplierService) queueMessage(ctx context.Context, who bidding.Supplier
 }
 
 // SendMessage composes and sends a queued mail or SMS to a supplier, about an event or a password reset.
-func (s *SupplierService) SendMessage(ctx context.Context, p notify.Parcel) error {
+func (s *Service) SendMessage(ctx context.Context, p notify.Parcel) error {
 	// The server chose the channel when it queued the message. If this worker lacks the settings for that channel, the
 	// attempt fails and is retried, so that the health page shows the message.
 	if !s.canSendOver(p.External.Channel) {
@@ -189,7 +189,7 @@ func (s *SupplierService) SendMessage(ctx context.Context, p notify.Parcel) erro
 
 // sendEventMessage sends a supplier the message about an event. It returns errOutdated if the event no
 // longer concerns it.
-func (s *SupplierService) sendEventMessage(ctx context.Context, id string, ref messageRef) error {
+func (s *Service) sendEventMessage(ctx context.Context, id string, ref messageRef) error {
 	t, err := s.findTender(ctx, ref.Case)
 	if err != nil {
 		return err
@@ -220,7 +220,7 @@ func (s *SupplierService) sendEventMessage(ctx context.Context, id string, ref m
 }
 
 // sendResetMessage notifies a supplier that officials have requested or confirmed a reset of its password.
-func (s *SupplierService) sendResetMessage(ctx context.Context, id string, ref messageRef) error {
+func (s *Service) sendResetMessage(ctx context.Context, id string, ref messageRef) error {
 	all, err := s.Bidding.Store.Recoveries(ctx, ref.Code)
 	i := slices.IndexFunc(all, func(r bidding.Recovery) bool { return r.ID == ref.Reset })
 	if err != nil || i < 0 {
@@ -242,7 +242,7 @@ func (s *SupplierService) sendResetMessage(ctx context.Context, id string, ref m
 }
 
 // composeMessage returns the message to suppliers about an event, and its recipients. Most events have no recipient.
-func (s *SupplierService) composeMessage(
+func (s *Service) composeMessage(
 	ctx context.Context, t tenderView, e procedure.Event,
 ) (subject, text string, to []bidding.Supplier, err error) {
 	var p struct {
@@ -288,7 +288,7 @@ func (s *SupplierService) composeMessage(
 }
 
 // awaitedFinals returns the deadline of the running round of final prices, and the suppliers invited to it.
-func (s *SupplierService) awaitedFinals(
+func (s *Service) awaitedFinals(
 	ctx context.Context, t tenderView,
 ) (until time.Time, invited []bidding.Supplier, err error) {
 	finals, err := s.Tenders.FinalRounds(ctx, t.Number, t.Tender, len(t.Rounds))
@@ -300,7 +300,7 @@ func (s *SupplierService) awaitedFinals(
 }
 
 // participants returns the suppliers who have an offer in the last round of a tender, or have written about it.
-func (s *SupplierService) participants(ctx context.Context, t tenderView) ([]bidding.Supplier, error) {
+func (s *Service) participants(ctx context.Context, t tenderView) ([]bidding.Supplier, error) {
 	known, err := s.Bidding.Store.Suppliers(ctx)
 	if err != nil {
 		return nil, err
@@ -323,7 +323,7 @@ func (s *SupplierService) participants(ctx context.Context, t tenderView) ([]bid
 
 // senderOf returns the sender of the letter about purchase that was filed as a case; registered is that case's number.
 // It may return none.
-func (s *SupplierService) senderOf(ctx context.Context, purchase, registered string) ([]bidding.Supplier, error) {
+func (s *Service) senderOf(ctx context.Context, purchase, registered string) ([]bidding.Supplier, error) {
 	letters, err := s.Bidding.Store.Letters(ctx, purchase)
 	for _, l := range letters {
 		if as, err := s.Tenders.LetterCaseNumber(ctx, l); err != nil {

@@ -32,7 +32,7 @@ type publicFile struct{ Name, Path string }
 type publicPlacement struct{ Medium, Where, Link, Day string }
 
 // publicNotices returns the notices of a case, the newest first.
-func (s *SupplierService) publicNotices(
+func (s *Service) publicNotices(
 	ctx context.Context,
 	v supplierVisit,
 	number string,
@@ -88,7 +88,7 @@ func (s *SupplierService) publicNotices(
 }
 
 // casePage returns the public page of a case: its tender, or only its notices if it has not invited suppliers yet.
-func (s *SupplierService) casePage(ctx context.Context, v supplierVisit) (supplierPage, error) {
+func (s *Service) casePage(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page, missing := s.tenderPage(ctx, v)
 	if refusal := procedure.AsError(missing); refusal == nil || refusal.Code != "tender.not_found" {
 		return page, missing
@@ -104,7 +104,7 @@ func (s *SupplierService) casePage(ctx context.Context, v supplierVisit) (suppli
 }
 
 // sendNoticeFile sends an attachment that is public with a notice.
-func (s *SupplierService) sendNoticeFile(ctx context.Context, g *gin.Context) error {
+func (s *Service) sendNoticeFile(ctx context.Context, g *gin.Context) error {
 	none := procedure.Errorf(procedure.NotFound, "attachment.not_found", "未找到该文件，请返回公告重新下载。")
 	c, err := s.Reader.Case(ctx, access.Everything, g.Param("number"))
 	if procedure.AsError(err) != nil {
@@ -148,7 +148,7 @@ type listedNotice struct {
 
 // loadListedNotices returns, cached and oldest first, a case's notices for the home page. It omits those that repeat
 // the parent's notice.
-func (s *SupplierService) loadListedNotices(ctx context.Context, c record.Case) (list []listedNotice, err error) {
+func (s *Service) loadListedNotices(ctx context.Context, c record.Case) (list []listedNotice, err error) {
 	if cached, found := s.listings.GetCase(c); found {
 		return cached, nil
 	}
@@ -200,7 +200,7 @@ func (b *noticeBoard) add(c record.Case, list []listedNotice, today calendar.Dat
 }
 
 // homePage returns the suppliers' home page with the current notices.
-func (s *SupplierService) homePage(ctx context.Context, v supplierVisit) (supplierPage, error) {
+func (s *Service) homePage(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page, err := s.supplierHome(ctx, v)
 	if err != nil {
 		return page, err

@@ -33,7 +33,7 @@ func (v *ownLetter) showObjection(t tenderView, l bidding.Letter) {
 }
 
 // objectorsAnsweredBy returns the suppliers whose objections the event with the number seq has handled, each once.
-func (s *SupplierService) objectorsAnsweredBy(
+func (s *Service) objectorsAnsweredBy(
 	ctx context.Context,
 	t tenderView,
 	seq int64,

@@ -27,7 +27,7 @@ func chunks(text string) (groups []string) {
 
 // readOffer parses and validates the offer form without its files. It refuses a round that ended early and an
 // ineligible supplier.
-func (s *SupplierService) readOffer(page supplierPage, v supplierVisit) (o bidding.Offer, err error) {
+func (s *Service) readOffer(page supplierPage, v supplierVisit) (o bidding.Offer, err error) {
 	t := page.Tender
 	if !t.last.Taking && s.Clock.Now().Before(t.last.Until) { // it ended before its time
 		return o, procedure.Errorf(procedure.Conflict, bidding.CodeOver,
@@ -71,7 +71,7 @@ func offerConfirmationPage(page supplierPage, o bidding.Offer) supplierPage {
 }
 
 // previewOffer shows an offer for confirmation, or asks what an ambiguous sum means. It stores nothing.
-func (s *SupplierService) previewOffer(ctx context.Context, v supplierVisit) (supplierPage, error) {
+func (s *Service) previewOffer(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page, err := s.loadTenderPage(ctx, v)
 	if err != nil {
 		return page, err
@@ -89,7 +89,7 @@ func (s *SupplierService) previewOffer(ctx context.Context, v supplierVisit) (su
 
 // submitOffer validates, encrypts and stores the posted offer with its files, replacing the supplier's earlier
 // offer in the last round.
-func (s *SupplierService) submitOffer(ctx context.Context, v supplierVisit) (supplierPage, error) {
+func (s *Service) submitOffer(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page, err := s.loadTenderPage(ctx, v)
 	if err != nil {
 		return page, err
@@ -143,7 +143,7 @@ func checkUploadedFiles(sent []rest.FormFile) ([]bidding.File, error) {
 	return files, nil
 }
 
-func (s *SupplierService) withdrawOffer(ctx context.Context, v supplierVisit) (supplierPage, error) {
+func (s *Service) withdrawOffer(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page, err := s.loadTenderPage(ctx, v)
 	if err != nil {
 		return page, err

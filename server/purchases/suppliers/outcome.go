@@ -13,7 +13,7 @@ import (
 // register under a firm's name. So unless an official has confirmed the account's letter of authorisation (trust), it
 // returns only the rounds in which the account bid online. In a call for grant projects, a proposal in any round
 // counts for all rounds.
-func (s *SupplierService) ownOutcomes(
+func (s *Service) ownOutcomes(
 	ctx context.Context, t tenderView, who *bidding.Supplier, trust bidding.Trust,
 ) (map[int]*purchases.Outcome, error) {
 	outcomes := s.Hooks[t.kind].Outcomes
@@ -44,7 +44,7 @@ func (s *SupplierService) ownOutcomes(
 // findRefundTime returns when the buyer recorded the refund of the deposits that an ended purchase held, or "". A
 // supplier who has not got his can then still write a letter. The buyer's note may name other suppliers and their
 // accounts, so no supplier reads it.
-func (s *SupplierService) findRefundTime(ctx context.Context, t tenderView) (string, error) {
+func (s *Service) findRefundTime(ctx context.Context, t tenderView) (string, error) {
 	if t.Running {
 		return "", nil
 	}

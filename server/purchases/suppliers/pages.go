@@ -80,7 +80,7 @@ type supplierHandler func(ctx context.Context, v supplierVisit) (supplierPage, e
 
 // Pages returns the handler of the suppliers' pages. Responses are not compressed, because they echo what
 // the supplier typed.
-func (s *SupplierService) Pages() http.Handler {
+func (s *Service) Pages() http.Handler {
 	pages := rest.NewGin(s.Proxies)
 	const get, post = http.MethodGet, http.MethodPost
 	for _, r := range []struct {
@@ -133,7 +133,7 @@ func (s *SupplierService) Pages() http.Handler {
 // supplierRoute adapts a page handler to gin: it loads the session, reads the form and renders the page. If known is
 // true, a visitor must sign in. To bound memory, files are read only if takesFiles and the supplier is signed in. The
 // time limit begins after the upload.
-func (s *SupplierService) supplierRoute(handle supplierHandler, known, takesFiles bool) gin.HandlerFunc {
+func (s *Service) supplierRoute(handle supplierHandler, known, takesFiles bool) gin.HandlerFunc {
 	return func(g *gin.Context) {
 		v := supplierVisit{Context: g}
 		var page supplierPage
@@ -186,7 +186,7 @@ func (s *SupplierService) supplierRoute(handle supplierHandler, known, takesFile
 
 // renderSupplierPage renders a suppliers' page, with the message of err if there is one. Otherwise a set
 // page.next redirects.
-func (s *SupplierService) renderSupplierPage(g *gin.Context, page supplierPage, err error) {
+func (s *Service) renderSupplierPage(g *gin.Context, page supplierPage, err error) {
 	status := http.StatusOK
 	if err != nil {
 		m := htmlpage.Explain(g, s.Logger, err)
@@ -209,7 +209,7 @@ func (s *SupplierService) renderSupplierPage(g *gin.Context, page supplierPage, 
 
 // supplierDownload returns a handler that runs send with a timeout, and shows its error as a page. send may fail only
 // before responding.
-func (s *SupplierService) supplierDownload(send func(context.Context, *gin.Context) error) gin.HandlerFunc {
+func (s *Service) supplierDownload(send func(context.Context, *gin.Context) error) gin.HandlerFunc {
 	return func(g *gin.Context) {
 		ctx, cancel := context.WithTimeout(g.Request.Context(), rest.ExportTimeout)
 		defer cancel()
@@ -221,7 +221,7 @@ func (s *SupplierService) supplierDownload(send func(context.Context, *gin.Conte
 }
 
 // signedInSupplier returns the supplier of the session, or nil.
-func (s *SupplierService) signedInSupplier(ctx context.Context) (*bidding.Supplier, error) {
+func (s *Service) signedInSupplier(ctx context.Context) (*bidding.Supplier, error) {
 	var who bidding.Supplier
 	valid, err := s.Auth.CheckSession(ctx, supplierSessionKey, SupplierIdle, func(id string) (_ string, err error) {
 		var hash string
@@ -234,6 +234,6 @@ func (s *SupplierService) signedInSupplier(ctx context.Context) (*bidding.Suppli
 	return &who, nil
 }
 
-func (s *SupplierService) signInSupplier(ctx context.Context, who bidding.Supplier, passwordHash string) error {
+func (s *Service) signInSupplier(ctx context.Context, who bidding.Supplier, passwordHash string) error {
 	return s.Auth.StartSession(ctx, supplierSessionKey, who.ID, access.Fingerprint(passwordHash))
 }

@@ -45,7 +45,7 @@ func newPasswordPage(form rest.Form) supplierPage {
 }
 
 // describeCodeChannels names in Chinese the channels over which reset codes can be sent, or returns "".
-func (s *SupplierService) describeCodeChannels() string {
+func (s *Service) describeCodeChannels() string {
 	var ways []string
 	if s.canSendOver(notify.Mail) {
 		ways = append(ways, "邮箱")
@@ -56,14 +56,14 @@ func (s *SupplierService) describeCodeChannels() string {
 	return strings.Join(ways, "或")
 }
 
-func (s *SupplierService) canSendOver(way notify.Channel) bool {
+func (s *Service) canSendOver(way notify.Channel) bool {
 	return s.Post != nil && slices.Contains(s.Channels, way)
 }
 
 // requestResetCode sends a reset code to the supplier with the typed credit code, if mail or SMS is set up, and shows
 // the new-password page. It limits the requests of each client, and finds the account in the background, so that all
 // visitors get the same response at once.
-func (s *SupplierService) requestResetCode(ctx context.Context, v supplierVisit) (supplierPage, error) {
+func (s *Service) requestResetCode(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page := forgottenPasswordPage(v.form)
 	code, err := bidding.ReadCode(v.form.Get("code"))
 	if err != nil {
@@ -104,7 +104,7 @@ func (s *SupplierService) requestResetCode(ctx context.Context, v supplierVisit)
 
 // deliverResetCode stores and sends a new reset code for the supplier whose credit code is code. It silently does
 // nothing if there is no such account, the supplier cannot be reached, or it has recently got MaxSentCodes codes.
-func (s *SupplierService) deliverResetCode(ctx context.Context, code string) error {
+func (s *Service) deliverResetCode(ctx context.Context, code string) error {
 	who, err := s.findSupplier(ctx, code)
 	if err != nil {
 		return err
@@ -144,7 +144,7 @@ func (s *SupplierService) deliverResetCode(ctx context.Context, code string) err
 
 // channelTo returns the channel and address that reach a supplier: mail if possible, otherwise SMS, otherwise
 // an empty channel.
-func (s *SupplierService) channelTo(who bidding.Supplier) (notify.Channel, notify.Choice) {
+func (s *Service) channelTo(who bidding.Supplier) (notify.Channel, notify.Choice) {
 	switch {
 	case s.canSendOver(notify.Mail) && who.Mail != "":
 		return notify.Mail, notify.Choice{Address: who.Mail}
@@ -156,7 +156,7 @@ func (s *SupplierService) channelTo(who bidding.Supplier) (notify.Channel, notif
 
 // sendToSupplier makes one attempt to mail or text a supplier, with id for deduplication. Lacking an address is a
 // permanent error. A mail links to the page at path, if a public URL is configured.
-func (s *SupplierService) sendToSupplier(
+func (s *Service) sendToSupplier(
 	ctx context.Context, id string, who bidding.Supplier, path, subject, text string,
 ) error {
 	way, choice := s.channelTo(who)
@@ -197,7 +197,7 @@ func mobileNumber(phone string) string {
 // matchReset returns the reset that the typed reset code unlocks for the credit code code: a confirmed request, or a
 // new unsaved one for a mailed or texted code. A wrong code gives errResetCode, always after two hash comparisons, so
 // that timing reveals nothing.
-func (s *SupplierService) matchReset(
+func (s *Service) matchReset(
 	ctx context.Context,
 	who bidding.Supplier,
 	code, typed string,
@@ -235,7 +235,7 @@ var errResetCode = rest.NewProblem(http.StatusUnauthorized, bidding.CodeReset,
 	"统一社会信用代码或重设码不正确，或重设码已过期、尚未通过复核。连续输错 5 次，15 分钟内将限制重设密码。")
 
 // renewPassword sets a new password in exchange for a reset code, and signs the supplier in. Its earlier sessions end.
-func (s *SupplierService) renewPassword(ctx context.Context, v supplierVisit) (supplierPage, error) {
+func (s *Service) renewPassword(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page := newPasswordPage(v.form)
 	if err := s.Auth.MayHaveSession(v.Request); err != nil {
 		return page, err

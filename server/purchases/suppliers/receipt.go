@@ -87,7 +87,7 @@ func (t tenderView) viewReceipt(r bidding.Receipt, opened bool, reset time.Time)
 }
 
 // lastOfficialReset returns when officials last voided a supplier's password, or the zero time.
-func (s *SupplierService) lastOfficialReset(ctx context.Context, who *bidding.Supplier) (last time.Time, err error) {
+func (s *Service) lastOfficialReset(ctx context.Context, who *bidding.Supplier) (last time.Time, err error) {
 	all, err := s.Bidding.Store.Recoveries(ctx, who.Code)
 	for _, r := range all {
 		if r.Confirmed && r.Decided.After(last) {
@@ -98,7 +98,7 @@ func (s *SupplierService) lastOfficialReset(ctx context.Context, who *bidding.Su
 }
 
 // receiptPage shows the receipts of the current round on a page of their own, to print or, with ?save, to download.
-func (s *SupplierService) receiptPage(ctx context.Context, v supplierVisit) (supplierPage, error) {
+func (s *Service) receiptPage(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page, err := s.loadTenderPage(ctx, v)
 	if err != nil {
 		return page, err

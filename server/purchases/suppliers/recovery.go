@@ -75,7 +75,7 @@ func isWithinUnit(units map[string]record.Unit, unit, above string) bool {
 
 // requestResetByID requests a password reset for the supplier in.ID, who must have dealings with the user. The user
 // acts in the first buyer's post whose street deals with the supplier, or else in the active post.
-func (s *SupplierService) requestResetByID(ctx context.Context, in *rest.IDPath) (*rest.Reply[ResetCode], error) {
+func (s *Service) requestResetByID(ctx context.Context, in *rest.IDPath) (*rest.Reply[ResetCode], error) {
 	k, err := s.LoadDealtSupplier(ctx, in.ID)
 	if err != nil {
 		return nil, err
@@ -101,7 +101,7 @@ func (s *SupplierService) requestResetByID(ctx context.Context, in *rest.IDPath)
 
 // requestResetByCode requests a password reset for a credit code. The response does not reveal whether the
 // code has an account.
-func (s *SupplierService) requestResetByCode(
+func (s *Service) requestResetByCode(
 	ctx context.Context, in *rest.Body[SupplierResetRequest],
 ) (*rest.Reply[ResetCode], error) {
 	code, err := bidding.ReadCode(in.Body.Code)
@@ -114,7 +114,7 @@ func (s *SupplierService) requestResetByCode(
 // requestReset stores a request to reset the password of the credit code code, voids the street's pending requests
 // for it, and notifies the supplier and the deciders. It returns the reset code, which works only after a second
 // person has confirmed.
-func (s *SupplierService) requestReset(
+func (s *Service) requestReset(
 	ctx context.Context,
 	by procedure.Actor,
 	code string,
@@ -155,7 +155,7 @@ func (s *SupplierService) requestReset(
 }
 
 // findSupplier returns the supplier with a credit code, or the zero value if there is no such account.
-func (s *SupplierService) findSupplier(ctx context.Context, code string) (bidding.Supplier, error) {
+func (s *Service) findSupplier(ctx context.Context, code string) (bidding.Supplier, error) {
 	who, _, err := s.Bidding.Store.Supplier(ctx, code)
 	if procedure.AsError(err) != nil {
 		return bidding.Supplier{}, nil
@@ -165,7 +165,7 @@ func (s *SupplierService) findSupplier(ctx context.Context, code string) (biddin
 
 // resetSubject returns the supplier whose password r resets (zero without an account), and whether r's
 // street deals with it.
-func (s *SupplierService) resetSubject(
+func (s *Service) resetSubject(
 	ctx context.Context,
 	r bidding.Recovery,
 ) (who bidding.Supplier, known bool, err error) {
@@ -216,7 +216,7 @@ func checkResetDecider(ctx context.Context, r bidding.Recovery, known bool) *pro
 // viewReset formats a reset request. Only a user who may decide a pending request sees the supplier's contact. The name
 // is shown to that user and to a street that deals with the supplier; once the request is not pending, only to a
 // confirmer who did not request it.
-func (s *SupplierService) viewReset(ctx context.Context, r bidding.Recovery) (SupplierReset, error) {
+func (s *Service) viewReset(ctx context.Context, r bidding.Recovery) (SupplierReset, error) {
 	v := SupplierReset{
 		ID:       r.ID,
 		Code:     r.Code,
@@ -253,7 +253,7 @@ func (s *SupplierService) viewReset(ctx context.Context, r bidding.Recovery) (Su
 }
 
 // listResets lists the latest resetsListed password reset requests of the user's street or district, newest first.
-func (s *SupplierService) listResets(ctx context.Context, _ *rest.None) (*rest.Reply[[]SupplierReset], error) {
+func (s *Service) listResets(ctx context.Context, _ *rest.None) (*rest.Reply[[]SupplierReset], error) {
 	units, err := s.Access.Units(ctx)
 	if err != nil {
 		return nil, err
@@ -280,7 +280,7 @@ func (s *SupplierService) listResets(ctx context.Context, _ *rest.None) (*rest.R
 
 // decideReset records the second person's decision on a reset. Confirming voids the supplier's password and
 // sessions, and notifies it.
-func (s *SupplierService) decideReset(
+func (s *Service) decideReset(
 	ctx context.Context, in *rest.IDBody[SupplierResetDecision],
 ) (*rest.Reply[SupplierReset], error) {
 	units, err := s.Access.Units(ctx)
@@ -335,7 +335,7 @@ func (s *SupplierService) decideReset(
 // checkResetConfirmation refuses to confirm a reset unless the user has just re-authenticated and is independent of the
 // requester. If the street has no dealings with the supplier (known is false), the reset must also pass
 // checkResetWithoutDealings.
-func (s *SupplierService) checkResetConfirmation(
+func (s *Service) checkResetConfirmation(
 	ctx context.Context, units map[string]record.Unit, r bidding.Recovery, who bidding.Supplier, known bool,
 ) error {
 	if !known {
@@ -352,7 +352,7 @@ func (s *SupplierService) checkResetConfirmation(
 
 // checkResetWithoutDealings checks a reset that a street requests for a supplier unknown to it. It refuses if the
 // supplier has no account, has dealings with another street, or has submitted offers only in other districts.
-func (s *SupplierService) checkResetWithoutDealings(
+func (s *Service) checkResetWithoutDealings(
 	ctx context.Context, units map[string]record.Unit, r bidding.Recovery, who bidding.Supplier,
 ) error {
 	if who.ID == "" {

@@ -19,7 +19,7 @@ import (
 
 // notifyResetDeciders asks the resetDeciders to review a stored request. The deduplication key is the street's first
 // request for the supplier that is neither decided nor expired, so repeating a request sends no second message.
-func (s *SupplierService) notifyResetDeciders(
+func (s *Service) notifyResetDeciders(
 	ctx context.Context,
 	r bidding.Recovery,
 	district string,
@@ -65,7 +65,7 @@ func (s *SupplierService) notifyResetDeciders(
 // resetDeciders returns who is asked to decide a reset whose requester is by. That is the street's head if the street
 // deals with the supplier (known), the post is filled and the requester does not hold it. Otherwise it is the
 // district's confirmers in any of its units.
-func (s *SupplierService) resetDeciders(
+func (s *Service) resetDeciders(
 	ctx context.Context, by procedure.Actor, district string, known bool,
 ) (all []procedure.Holder, err error) {
 	head := procedure.Holder{Unit: by.Unit, Role: procedure.StreetHead}
@@ -100,7 +100,7 @@ func (s *SupplierService) resetDeciders(
 
 // ListResetDuties returns a duty for each request to reset a supplier's password. It is expected on the day of the
 // request, which soon expires.
-func (s *SupplierService) ListResetDuties(ctx context.Context, f awaited.DutyFilter) ([]awaited.Duty, error) {
+func (s *Service) ListResetDuties(ctx context.Context, f awaited.DutyFilter) ([]awaited.Duty, error) {
 	all, err := s.Bidding.Store.RecoveriesSince(ctx, s.Clock.Now().Add(-givenCodeLifetime))
 	if err != nil {
 		return nil, err

@@ -36,7 +36,7 @@ func (a offerAct) String() string {
 }
 
 // offerActs returns a supplier's submissions and withdrawals of offers in some tenders, oldest first.
-func (s *SupplierService) offerActs(
+func (s *Service) offerActs(
 	ctx context.Context,
 	tenders []tenderView,
 	supplier string,
@@ -100,7 +100,7 @@ const resetShownFor = 30 * 24 * time.Hour
 
 // recentReset formats the time of a supplier's last password reset or request, or returns "" if none is
 // within resetShownFor.
-func (s *SupplierService) recentReset(ctx context.Context, who *bidding.Supplier) (string, error) {
+func (s *Service) recentReset(ctx context.Context, who *bidding.Supplier) (string, error) {
 	all, err := s.Bidding.Store.Recoveries(ctx, who.Code)
 	if len(all) == 0 || s.Clock.Now().Sub(all[len(all)-1].At) > resetShownFor {
 		return "", err
@@ -110,7 +110,7 @@ func (s *SupplierService) recentReset(ctx context.Context, who *bidding.Supplier
 
 // ownResets lists a supplier's resets and reset requests, newest first. Each effective reset carries the offer
 // submissions, withdrawals and mandate uploads that followed it, up to the next effective reset.
-func (s *SupplierService) ownResets(
+func (s *Service) ownResets(
 	ctx context.Context, who *bidding.Supplier, mandates bidding.Mandates,
 ) (list []ownReset, err error) {
 	all, err := s.Bidding.Store.Recoveries(ctx, who.Code)
@@ -174,7 +174,7 @@ type OpenedReset struct {
 // RoundResets returns the password resets that took effect before an opened round's deadline: all those of its
 // participants, and those that the buyer (unit) requested and that took effect during the round, which may have kept a
 // supplier out. prints are the fingerprints of the offers submitted or withdrawn after a reset.
-func (s *SupplierService) RoundResets(
+func (s *Service) RoundResets(
 	ctx context.Context, unit string, t purchases.Tender, round bidding.Round,
 ) (list []OpenedReset, prints []string, err error) {
 	all, err := s.Bidding.Store.Recoveries(ctx, "")

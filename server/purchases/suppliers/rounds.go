@@ -65,7 +65,7 @@ func describeRoundState(r purchases.TenderRound) string {
 }
 
 // ownRoundsPage shows everything that a supplier has submitted and written about a purchase, the last round first.
-func (s *SupplierService) ownRoundsPage(ctx context.Context, v supplierVisit) (supplierPage, error) {
+func (s *Service) ownRoundsPage(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page, err := s.loadTenderPage(ctx, v)
 	if err != nil {
 		return page, err

@@ -13,7 +13,7 @@ var (
 )
 
 // Routes returns the JSON routes through which officials handle suppliers' accounts.
-func (s *SupplierService) Routes() []rest.Route {
+func (s *Service) Routes() []rest.Route {
 	return []rest.Route{
 		rest.Get("/suppliers", "suppliers", buyerPolicy, "供应商", rest.Bind(s.listSuppliers)),
 		rest.Post("/suppliers/{id}/mandates/{mandate}", "judgeMandate", buyerPolicy, "核实供应商的授权委托书",

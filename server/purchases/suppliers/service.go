@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/casecache"
 	"gongzhi/internal/clock"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/procedure"
@@ -21,12 +22,12 @@ import (
 
 // Service serves the suppliers' pages and accounts, and sends their messages.
 // Its exported fields are required, unless Deps in the parent package says otherwise.
-type SupplierService struct {
+type Service struct {
 	Access    *access.Directory
 	Cases     *cases.Service
 	Hooks     map[procedure.Kind]purchases.Hooks
 	Auth      *auth.Service
-	Reader    SupplierReader
+	Reader    Reader
 	Bidding   bidding.Safe
 	Outbox    Outbox
 	PublicURL string
@@ -39,13 +40,13 @@ type SupplierService struct {
 	// RunInBackground runs a function without delaying the response.
 	RunInBackground func(func())
 
-	listings casecache.Cache[[]listedNotice]    // keyed by case number, until the case's next event
-	notified atomic.Pointer[notifyProgress] // the progress after the last run of NotifySuppliers
+	listings casecache.Cache[[]listedNotice] // keyed by case number, until the case's next event
+	notified atomic.Pointer[notifyProgress]  // the progress after the last run of NotifySuppliers
 	uploads  uploads
 }
 
 // Reader is the part of the store that this package reads.
-type SupplierReader interface {
+type Reader interface {
 	Manned(ctx context.Context, h procedure.Holder, day string) (bool, error)
 	Holders(ctx context.Context, q record.HolderQuery) ([]procedure.Holder, error)
 	PostsOf(ctx context.Context, user, day string) ([]record.Post, error)

@@ -77,7 +77,7 @@ func maskTender(t purchases.Tender) purchases.Tender {
 	return t
 }
 
-func (s *SupplierService) viewTender(c record.Case, t purchases.Tender) tenderView {
+func (s *Service) viewTender(c record.Case, t purchases.Tender) tenderView {
 	v := tenderView{
 		Tender: maskTender(t),
 		Number: c.Number,
@@ -100,7 +100,7 @@ func (s *SupplierService) viewTender(c record.Case, t purchases.Tender) tenderVi
 
 // loadCasesOfKinds returns all cases of the wanted kinds, regardless of the session's scope. open selects open or
 // closed cases; nil selects both.
-func (s *SupplierService) loadCasesOfKinds(
+func (s *Service) loadCasesOfKinds(
 	ctx context.Context, wanted func(procedure.Kind) bool, open *bool,
 ) (all []record.Case, err error) {
 	f := record.CaseFilter{Open: open, Limit: 200}
@@ -121,7 +121,7 @@ func (s *SupplierService) loadCasesOfKinds(
 // loadTenders returns the purchases that have invited suppliers, earliest deadline first, regardless of the session's
 // scope. open selects open or closed cases; nil selects both. An unreadable purchase is noted, and listed with only its
 // number, unit and state. While it runs, it counts as taking offers since any time.
-func (s *SupplierService) loadTenders(ctx context.Context, open *bool) (all []tenderView, _ error) {
+func (s *Service) loadTenders(ctx context.Context, open *bool) (all []tenderView, _ error) {
 	found, err := s.loadCasesOfKinds(ctx, func(kind procedure.Kind) bool { return s.Hooks[kind].Tender != nil }, open)
 	if err != nil {
 		return nil, err
@@ -156,7 +156,7 @@ func (s *SupplierService) loadTenders(ctx context.Context, open *bool) (all []te
 }
 
 // listTenders is loadTenders without the unreadable purchases, which its error names.
-func (s *SupplierService) listTenders(ctx context.Context, open *bool) ([]tenderView, error) {
+func (s *Service) listTenders(ctx context.Context, open *bool) ([]tenderView, error) {
 	all, err := s.loadTenders(ctx, open)
 	for _, t := range all {
 		err = errors.Join(err, t.unread)
@@ -166,7 +166,7 @@ func (s *SupplierService) listTenders(ctx context.Context, open *bool) ([]tender
 
 // supplierHome lists the tenders that take offers and, after a login, those with the supplier's offer and the
 // other running ones.
-func (s *SupplierService) supplierHome(ctx context.Context, v supplierVisit) (supplierPage, error) {
+func (s *Service) supplierHome(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page := supplierPage{Show: "home", Title: "政府购买服务、公益创投"}
 	var open *bool
 	if v.who == nil { // what has ended is of interest only to those who took part
@@ -200,11 +200,14 @@ func (s *SupplierService) supplierHome(ctx context.Context, v supplierVisit) (su
 
 // addReceipts sets each tender's Receipt to that of the supplier's offer in its last round. It does
 // nothing if who is nil.
-func (s *SupplierService) addReceipts(ctx context.Context, views []tenderView, who *bidding.Supplier) error {
+func (s *Service) addReceipts(ctx context.Context, views []tenderView, who *bidding.Supplier) error {
 	if who == nil {
 		return nil
 	}
-	rounds := slicex.Map(views, func(v tenderView) bidding.Round { return tenders.RoundOf(v.Number, v.Tender, len(v.Rounds)) })
+	rounds := slicex.Map(
+		views,
+		func(v tenderView) bidding.Round { return tenders.RoundOf(v.Number, v.Tender, len(v.Rounds)) },
+	)
 	receipts, err := s.Bidding.Receipts(ctx, rounds, who.ID)
 	if err != nil || len(receipts) == 0 {
 		return err
@@ -218,7 +221,7 @@ func (s *SupplierService) addReceipts(ctx context.Context, views []tenderView, w
 
 // findTender loads a purchase with its public attachments. It returns NotFound unless the purchase has
 // invited suppliers.
-func (s *SupplierService) findTender(ctx context.Context, number string) (v tenderView, err error) {
+func (s *Service) findTender(ctx context.Context, number string) (v tenderView, err error) {
 	none := procedure.Errorf(procedure.NotFound, "tender.not_found",
 		"未找到该采购或征集项目，或其尚未发布公告。请核对网址。")
 	c, err := s.Reader.Case(ctx, access.Everything, number)
@@ -253,7 +256,7 @@ func (s *SupplierService) findTender(ctx context.Context, number string) (v tend
 }
 
 // withCommunityNames returns a copy of a call with the names of its communities in place of their codes.
-func (s *SupplierService) withCommunityNames(ctx context.Context, c purchases.Call) (*purchases.Call, error) {
+func (s *Service) withCommunityNames(ctx context.Context, c purchases.Call) (*purchases.Call, error) {
 	units, err := s.Access.Units(ctx)
 	c.Needs = slices.Clone(c.Needs)
 	for i, n := range c.Needs {
@@ -264,7 +267,7 @@ func (s *SupplierService) withCommunityNames(ctx context.Context, c purchases.Ca
 
 // tenderPage returns the suppliers' page of one purchase, with its documents and the confirmation of
 // what was just done.
-func (s *SupplierService) tenderPage(ctx context.Context, v supplierVisit) (supplierPage, error) {
+func (s *Service) tenderPage(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page, err := s.loadTenderPage(ctx, v)
 	if err != nil {
 		return page, err
@@ -289,7 +292,7 @@ func (s *SupplierService) tenderPage(ctx context.Context, v supplierVisit) (supp
 
 // loadTenderPage builds a purchase's page with the visitor's mandate and last round's receipts, letters and result, but
 // without documents.
-func (s *SupplierService) loadTenderPage(ctx context.Context, v supplierVisit) (supplierPage, error) {
+func (s *Service) loadTenderPage(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	t, err := s.findTender(ctx, v.Param("number"))
 	if err != nil {
 		return supplierPage{}, err
@@ -328,12 +331,15 @@ func (s *SupplierService) loadTenderPage(ctx context.Context, v supplierVisit) (
 
 	page.Outcome = page.outcomes[len(t.Rounds)]
 	letters, err := s.ownLetters(ctx, t.Number, v.who)
-	page.Letters = slices.DeleteFunc(letters, func(l ownLetter) bool { return tenders.RoundAt(t.Tender, l.at) < len(t.Rounds) })
+	page.Letters = slices.DeleteFunc(
+		letters,
+		func(l ownLetter) bool { return tenders.RoundAt(t.Tender, l.at) < len(t.Rounds) },
+	)
 	return page, err
 }
 
 // sendTenderAttachment sends a public attachment of a tender.
-func (s *SupplierService) sendTenderAttachment(ctx context.Context, g *gin.Context) error {
+func (s *Service) sendTenderAttachment(ctx context.Context, g *gin.Context) error {
 	t, err := s.findTender(ctx, g.Param("number"))
 	if err != nil {
 		return err

@@ -13,7 +13,7 @@ const openingStage = "open"
 
 // CompleteBrief adds the online offers to the brief of the opening: each bidder's statement, and links to its files.
 // It adds nothing while they are sealed, or for a user who may not read them.
-func (s *TenderService) CompleteBrief(ctx context.Context, kase record.Case, stage string, b *procedure.Brief) error {
+func (s *Service) CompleteBrief(ctx context.Context, kase record.Case, stage string, b *procedure.Brief) error {
 	if stage != openingStage {
 		return nil
 	}

@@ -13,7 +13,7 @@ import (
 // tenderActor reports whether the user may run the tender of a case, and in which role. That is either the buying
 // office, or a procurement agent who has had a task in the case and whose engagement has not ended. An agent has no
 // part in the contract.
-func (s *TenderService) tenderActor(ctx context.Context, c record.Case) (by procedure.Actor, may bool, err error) {
+func (s *Service) tenderActor(ctx context.Context, c record.Case) (by procedure.Actor, may bool, err error) {
 	units, err := s.Access.Units(ctx)
 	if err != nil {
 		return by, false, err

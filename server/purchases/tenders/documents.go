@@ -21,7 +21,7 @@ import (
 // a document from a form that has not been submitted yet.
 
 // DocumentSource returns the papers.Source that supplies the data for the documents of purchases.
-func (s *TenderService) DocumentSource() papers.Source {
+func (s *Service) DocumentSource() papers.Source {
 	return papers.Source{
 		Hooks:     s.Hooks,
 		Contracts: s.Contracts,
@@ -49,7 +49,7 @@ type DraftedDocument struct {
 }
 
 // draftDocument fills a document with what has been typed in an open task. It stores nothing.
-func (s *TenderService) draftDocument(
+func (s *Service) draftDocument(
 	ctx context.Context, in *rest.CaseBody[DocumentDraft],
 ) (*rest.Reply[DraftedDocument], error) {
 	if !slices.ContainsFunc(s.DocumentSource().Kinds(), func(k document.Kind) bool { return k.Key == in.Body.Kind }) {
@@ -80,7 +80,7 @@ func (s *TenderService) draftDocument(
 }
 
 // LoadIssuedDocuments returns a case with the documents that a supplier may read. An unknown case has none.
-func (s *TenderService) LoadIssuedDocuments(
+func (s *Service) LoadIssuedDocuments(
 	ctx context.Context, number string, who *bidding.Supplier,
 ) (c record.Case, readable []papers.Issued, err error) {
 	c, err = s.Reader.Case(ctx, access.Everything, number)
@@ -114,7 +114,7 @@ func (s *TenderService) LoadIssuedDocuments(
 
 // isSentBy reports whether case c was filed for a letter from the account who. Anybody can register under a credit
 // code, so the code in the case's form proves nothing.
-func (s *TenderService) isSentBy(ctx context.Context, c record.Case, who *bidding.Supplier) (bool, error) {
+func (s *Service) isSentBy(ctx context.Context, c record.Case, who *bidding.Supplier) (bool, error) {
 	remedy, err := s.LoadRemedy(ctx, c)
 	if err != nil || remedy == nil {
 		return false, err
@@ -133,7 +133,7 @@ func (s *TenderService) isSentBy(ctx context.Context, c record.Case, who *biddin
 
 // LoadRemedy returns the details of c if it is a supplier's inquiry, challenge or complaint, and nil
 // for any other case.
-func (s *TenderService) LoadRemedy(ctx context.Context, c record.Case) (*purchases.Remedy, error) {
+func (s *Service) LoadRemedy(ctx context.Context, c record.Case) (*purchases.Remedy, error) {
 	dossier := s.Hooks[c.Kind].Dossier
 	if dossier == nil {
 		return nil, nil

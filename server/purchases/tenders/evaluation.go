@@ -59,7 +59,7 @@ var errNoEvaluation = procedure.Conflictf("evaluation.none", "本办件不涉及
 
 // loadCurrentEvaluation returns the evaluation of a case's last round of offers, or errNoEvaluation if
 // there can be none.
-func (s *TenderService) loadCurrentEvaluation(ctx context.Context, c record.Case) (meeting, error) {
+func (s *Service) loadCurrentEvaluation(ctx context.Context, c record.Case) (meeting, error) {
 	hooks := s.Hooks[c.Kind]
 	if hooks.Standings == nil {
 		return meeting{}, errNoEvaluation
@@ -85,7 +85,7 @@ type completedReport struct {
 }
 
 // buildCompletedReport adds the members' stored marks and the signs of collusion to the form of an evaluation report.
-func (s *TenderService) buildCompletedReport(
+func (s *Service) buildCompletedReport(
 	ctx context.Context, m meeting, form json.RawMessage,
 ) (c completedReport, err error) {
 	standings, err := m.hooks.Standings(ctx, m.Case, form, s.Clock.Now())
@@ -119,7 +119,7 @@ func listLabels(standings purchases.Standings) []string {
 // CompleteReport adds the stored marks and the signs of collusion to the form of the evaluation stage. Other
 // forms stay unchanged. So does an earlier report that a correction checks again: the stored marks are those of
 // the latest sitting.
-func (s *TenderService) CompleteReport(
+func (s *Service) CompleteReport(
 	ctx context.Context, c record.Case, t record.Task, form json.RawMessage,
 ) (json.RawMessage, []procedure.Finding, error) {
 	if s.Hooks[c.Kind].EvaluationStage != t.Stage {
@@ -140,7 +140,7 @@ func (s *TenderService) CompleteReport(
 
 // loadTypedReport returns a visible case's current evaluation, and form as a draft for its task. It refuses unless the
 // user holds the task.
-func (s *TenderService) loadTypedReport(
+func (s *Service) loadTypedReport(
 	ctx context.Context, number string, form json.RawMessage,
 ) (meeting, cases.TypedForm, error) {
 	c, err := s.Access.VisibleCase(ctx, number)
@@ -158,7 +158,7 @@ func (s *TenderService) loadTypedReport(
 // completeDraft adds the stored marks and the signs of collusion to an unsent evaluation report, so that documents can
 // be drafted from it. It returns form unchanged if stage is not the evaluation, if the user does not hold its task, or
 // if the form is refused.
-func (s *TenderService) completeDraft(
+func (s *Service) completeDraft(
 	ctx context.Context, number, stage string, form json.RawMessage,
 ) (json.RawMessage, error) {
 	m, typed, err := s.loadTypedReport(ctx, number, form)
@@ -178,7 +178,7 @@ type TypedEvaluation struct {
 }
 
 // computeEvaluation returns the scores and ranks for a report that is being typed. It stores nothing.
-func (s *TenderService) computeEvaluation(
+func (s *Service) computeEvaluation(
 	ctx context.Context, in *rest.CaseBody[TypedEvaluation],
 ) (*rest.Reply[Evaluation], error) {
 	m, typed, err := s.loadTypedReport(ctx, in.Number, in.Body.Form)
@@ -196,7 +196,7 @@ func (s *TenderService) computeEvaluation(
 
 // GetCaseEvaluation returns the submitted evaluation of a case. It is empty before the report is sent, and for a user
 // who may not see the score sheets.
-func (s *TenderService) GetCaseEvaluation(ctx context.Context, in *rest.CasePath) (*rest.Reply[Evaluation], error) {
+func (s *Service) GetCaseEvaluation(ctx context.Context, in *rest.CasePath) (*rest.Reply[Evaluation], error) {
 	none := rest.Answer(Evaluation{Members: []CommitteeMember{}, Signs: []purchases.Sign{}})
 	c, hidden, err := s.Cases.HiddenFields(ctx, in.Number)
 	if err != nil || slices.Contains(hidden, "sheets") {
@@ -236,7 +236,7 @@ const noSitting = -1
 
 // evaluationTask returns the first unfinished, or else the last, evaluation task of the current round of offers. It
 // ignores the tasks of added signers, and returns the zero value if there is none.
-func (s *TenderService) evaluationTask(ctx context.Context, m meeting) (last record.Task, err error) {
+func (s *Service) evaluationTask(ctx context.Context, m meeting) (last record.Task, err error) {
 	desk, err := s.Reader.CaseDesk(ctx, access.Everything, m.Case)
 	for _, t := range desk.Tasks {
 		if t.Stage == m.hooks.EvaluationStage && t.Added == "" && !t.OpenedAt.Before(m.tender.Last().From) &&
@@ -249,7 +249,7 @@ func (s *TenderService) evaluationTask(ctx context.Context, m meeting) (last rec
 
 // evaluationView returns the standings, members and signs of a report. sitting is the round of the evaluation stage in
 // which links are valid.
-func (s *TenderService) evaluationView(
+func (s *Service) evaluationView(
 	ctx context.Context, m meeting, c completedReport, sitting int,
 ) (*rest.Reply[Evaluation], error) {
 	standings, err := m.hooks.Standings(ctx, m.Case, c.form, s.Clock.Now())
@@ -290,6 +290,6 @@ func (s *TenderService) evaluationView(
 }
 
 // isLinkValid reports whether a scoring link has not expired and was issued in round sitting of the evaluation stage.
-func (s *TenderService) isLinkValid(l *committee.Link, sitting int) bool {
+func (s *Service) isLinkValid(l *committee.Link, sitting int) bool {
 	return l.Sitting == sitting && s.Clock.Engine().Before(l.Until)
 }

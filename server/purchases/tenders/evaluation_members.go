@@ -28,7 +28,7 @@ type ScoringLink struct {
 }
 
 // inviteMember issues a scoring link for a member whom the typed report lists. The member's earlier link stops working.
-func (s *TenderService) inviteMember(
+func (s *Service) inviteMember(
 	ctx context.Context, in *rest.CaseBody[ScoringInvitation],
 ) (*rest.Reply[ScoringLink], error) {
 	m, typed, err := s.loadTypedReport(ctx, in.Number, in.Body.Form)
@@ -87,7 +87,7 @@ type MemberChange struct {
 }
 
 // changeMember revokes a member's link, asks the member to review the marks, or replaces or reinstates the member.
-func (s *TenderService) changeMember(ctx context.Context, in *rest.CaseBody[MemberChange]) (*struct{}, error) {
+func (s *Service) changeMember(ctx context.Context, in *rest.CaseBody[MemberChange]) (*struct{}, error) {
 	m, typed, err := s.loadTypedReport(ctx, in.Number, json.RawMessage("{}"))
 	if err != nil {
 		return nil, err

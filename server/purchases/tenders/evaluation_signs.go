@@ -16,7 +16,7 @@ import (
 
 // meetingOffers returns the opened offers that the evaluation m judges: those of a purchase's last round, or of all
 // rounds of a call for projects. It keeps only the last offer of each organisation.
-func (s *TenderService) meetingOffers(ctx context.Context, m meeting) (all []RoundOffer, err error) {
+func (s *Service) meetingOffers(ctx context.Context, m meeting) (all []RoundOffer, err error) {
 	for i, r := range m.tender.Rounds {
 		if !r.Opened || (m.tender.Call == nil && i+1 < m.Round) {
 			continue
@@ -49,7 +49,7 @@ func findOffer(offers []RoundOffer, name, code string) (RoundOffer, bool) {
 
 // findCollusionSigns returns the signs of collusion among all bidders, qualified or not, and none for an informal
 // evaluation. It does not compare the sums that a call's proposals ask for, because their projects differ.
-func (s *TenderService) findCollusionSigns(
+func (s *Service) findCollusionSigns(
 	ctx context.Context, m meeting, standings purchases.Standings,
 ) ([]purchases.Sign, error) {
 	if standings.Informal {
@@ -87,7 +87,7 @@ func (s *TenderService) findCollusionSigns(
 
 // buyersTemplate returns the buyer's published text and files of all rounds, which offers may share without a
 // sign of collusion.
-func (s *TenderService) buyersTemplate(ctx context.Context, m meeting) (committee.Template, error) {
+func (s *Service) buyersTemplate(ctx context.Context, m meeting) (committee.Template, error) {
 	ids := slicex.FlatMap(m.tender.Rounds, func(r purchases.TenderRound) []string { return r.Papers })
 	papers, err := s.Reader.Attachments(ctx, ids)
 	template := committee.Template{Text: m.tender.Need}
@@ -128,7 +128,7 @@ func (s *TenderService) buyersTemplate(ctx context.Context, m meeting) (committe
 // examineFile calls read for a file's content, and returns its digest and authors, cached by key. known is what the
 // caller already knows of the file; if read fails, the error is logged and known is returned, so that the report
 // can still be sent.
-func (s *TenderService) examineFile(
+func (s *Service) examineFile(
 	ctx context.Context, key string, known committee.File, read func() ([]byte, error),
 ) committee.File {
 	if f, cached := s.examined.Get(key, 0); cached {

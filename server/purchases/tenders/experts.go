@@ -53,7 +53,8 @@ func (v expertVisit) scoringPagePath() string { return ExpertsPath + "/" + v.mem
 // expertHandler builds a page. A page that it returns with an error is shown with the error's message.
 type expertHandler func(ctx context.Context, g *gin.Context, form rest.Form) (expertPage, error)
 
-func (s *TenderService) ExpertPages() http.Handler {
+// ExpertPages returns the handler of the experts' pages.
+func (s *Service) ExpertPages() http.Handler {
 	pages := rest.NewGin(s.Proxies)
 	pages.GET(ExpertsPath, s.expertRoute(func(context.Context, *gin.Context, rest.Form) (expertPage, error) {
 		return expertPage{Show: "enter"}, nil
@@ -75,7 +76,7 @@ func (s *TenderService) ExpertPages() http.Handler {
 
 // expertRoute adapts a handler of the experts' pages to gin: it reads a posted form, limits the time and
 // renders the page.
-func (s *TenderService) expertRoute(handle expertHandler) gin.HandlerFunc {
+func (s *Service) expertRoute(handle expertHandler) gin.HandlerFunc {
 	return func(g *gin.Context) {
 		var form rest.Form
 		var page expertPage
@@ -93,7 +94,7 @@ func (s *TenderService) expertRoute(handle expertHandler) gin.HandlerFunc {
 }
 
 // showExpert renders an expert's page with the message of err, or redirects to page.next.
-func (s *TenderService) showExpert(g *gin.Context, page expertPage, err error) {
+func (s *Service) showExpert(g *gin.Context, page expertPage, err error) {
 	status := http.StatusOK
 	if err != nil {
 		m := htmlpage.Explain(g, s.Logger, err)
@@ -108,7 +109,7 @@ func (s *TenderService) showExpert(g *gin.Context, page expertPage, err error) {
 // admitExpert loads the committee member with that id, the evaluation and its task. The callback "proves" checks
 // the visitor's credential. It returns errLink if that check fails, the member's link is no longer valid, or the
 // evaluation is over.
-func (s *TenderService) admitExpert(
+func (s *Service) admitExpert(
 	ctx context.Context, id string, proves func(*committee.Member) bool,
 ) (v expertVisit, err error) {
 	if v.member, err = s.Committees.Member(ctx, id); err != nil {
@@ -148,7 +149,7 @@ func matchesBrowser(g *gin.Context) func(*committee.Member) bool {
 // openExpertLink checks a scoring link's secret, sets the browser's cookie and shows the declaration of interests; a
 // member who has declared is redirected to scoring. It stores nothing, so the clerk or a chat program can open a link
 // without using it up.
-func (s *TenderService) openExpertLink(ctx context.Context, g *gin.Context, form rest.Form) (expertPage, error) {
+func (s *Service) openExpertLink(ctx context.Context, g *gin.Context, form rest.Form) (expertPage, error) {
 	typed := form.Line("link")
 	id, secret, _ := strings.Cut(typed[strings.LastIndexByte(typed, '#')+1:], ".")
 	v, err := s.admitExpert(ctx, id, func(m *committee.Member) bool { return m.MatchesSecret(secret) })
@@ -173,7 +174,7 @@ func (s *TenderService) openExpertLink(ctx context.Context, g *gin.Context, form
 
 // changeAsExpert locks v's member, repeats the credential check "proves" (errLink if it fails), and saves change as the
 // member's own act.
-func (s *TenderService) changeAsExpert(
+func (s *Service) changeAsExpert(
 	ctx context.Context,
 	g *gin.Context,
 	v expertVisit,
@@ -207,7 +208,7 @@ func (s *TenderService) changeAsExpert(
 
 // declareTies stores a member's declaration of interests. A tie to a bidder recuses the member; otherwise the link is
 // bound to this browser.
-func (s *TenderService) declareTies(ctx context.Context, g *gin.Context, form rest.Form) (expertPage, error) {
+func (s *Service) declareTies(ctx context.Context, g *gin.Context, form rest.Form) (expertPage, error) {
 	secret, cookie := form.Line("secret"), readExpertCookie(g)
 	opens := func(m *committee.Member) bool { return m.MatchesSecret(secret) }
 	v, err := s.admitExpert(ctx, g.Param("id"), opens)
@@ -244,7 +245,7 @@ func (s *TenderService) declareTies(ctx context.Context, g *gin.Context, form re
 
 // admitBrowser is admitExpert for the member in the URL, who must have declared no ties. It refuses any but
 // the bound browser.
-func (s *TenderService) admitBrowser(ctx context.Context, g *gin.Context) (expertVisit, error) {
+func (s *Service) admitBrowser(ctx context.Context, g *gin.Context) (expertVisit, error) {
 	v, err := s.admitExpert(ctx, g.Param("id"), (*committee.Member).Declared)
 	if err == nil && !matchesBrowser(g)(&v.member) {
 		err = errOtherBrowser
@@ -253,7 +254,7 @@ func (s *TenderService) admitBrowser(ctx context.Context, g *gin.Context) (exper
 }
 
 // recuseLater recuses a member who finds a tie to a bidder while reading the offers.
-func (s *TenderService) recuseLater(ctx context.Context, g *gin.Context, form rest.Form) (expertPage, error) {
+func (s *Service) recuseLater(ctx context.Context, g *gin.Context, form rest.Form) (expertPage, error) {
 	v, err := s.admitBrowser(ctx, g)
 	if err != nil {
 		return expertPage{}, err
@@ -268,7 +269,7 @@ func (s *TenderService) recuseLater(ctx context.Context, g *gin.Context, form re
 	return page, cmp.Or(err, refused)
 }
 
-func (s *TenderService) getScoringPage(ctx context.Context, g *gin.Context, _ rest.Form) (expertPage, error) {
+func (s *Service) getScoringPage(ctx context.Context, g *gin.Context, _ rest.Form) (expertPage, error) {
 	v, err := s.admitBrowser(ctx, g)
 	if err != nil {
 		return expertPage{}, err
@@ -280,7 +281,7 @@ func (s *TenderService) getScoringPage(ctx context.Context, g *gin.Context, _ re
 
 // saveMarks stores a member's typed marks. If one is invalid or the case is suspended, it stores none and shows
 // them with the errors.
-func (s *TenderService) saveMarks(ctx context.Context, g *gin.Context, form rest.Form) (expertPage, error) {
+func (s *Service) saveMarks(ctx context.Context, g *gin.Context, form rest.Form) (expertPage, error) {
 	v, err := s.admitBrowser(ctx, g)
 	if err != nil {
 		return expertPage{}, err
@@ -310,7 +311,7 @@ func (s *TenderService) saveMarks(ctx context.Context, g *gin.Context, form rest
 
 // serveExpertFile runs sendExpertFile, which sends a member a file of an offer, with a timeout, and shows
 // its error as a page.
-func (s *TenderService) serveExpertFile(g *gin.Context) {
+func (s *Service) serveExpertFile(g *gin.Context) {
 	ctx, cancel := context.WithTimeout(g.Request.Context(), rest.ExportTimeout)
 	defer cancel()
 	if err := s.sendExpertFile(ctx, g); err != nil {
@@ -318,7 +319,7 @@ func (s *TenderService) serveExpertFile(g *gin.Context) {
 	}
 }
 
-func (s *TenderService) sendExpertFile(ctx context.Context, g *gin.Context) error {
+func (s *Service) sendExpertFile(ctx context.Context, g *gin.Context) error {
 	v, err := s.admitBrowser(ctx, g)
 	if err != nil {
 		return err

@@ -80,7 +80,7 @@ func declarationPage(v expertVisit, secret string) expertPage {
 
 // scoringPage builds a member's page with the offers, the signs of collusion and the saved marks. If typed is not nil,
 // the page shows the marks that it returns instead, with the error messages in wrong.
-func (s *TenderService) scoringPage(
+func (s *Service) scoringPage(
 	ctx context.Context, v expertVisit, typed func(committee.Cell) string, wrong map[committee.Cell]string,
 ) (expertPage, error) {
 	page, link := newExpertPage("score", v), v.member.Link
@@ -167,7 +167,7 @@ func (b *expertBidder) setOffer(o RoundOffer, files string) {
 }
 
 // findSignsFromStoredForm computes the signs of collusion among the bidders on the case's stored form.
-func (s *TenderService) findSignsFromStoredForm(ctx context.Context, m meeting) ([]purchases.Sign, error) {
+func (s *Service) findSignsFromStoredForm(ctx context.Context, m meeting) ([]purchases.Sign, error) {
 	form, err := s.Reader.CaseForm(ctx, m.Case)
 	if err != nil {
 		return nil, err

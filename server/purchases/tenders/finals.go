@@ -12,7 +12,7 @@ import (
 
 // FinalRounds returns the rounds of final prices that followed a round of offers, with the closed ones decrypted.
 // no counts from 1.
-func (s *TenderService) FinalRounds(
+func (s *Service) FinalRounds(
 	ctx context.Context, number string, t purchases.Tender, no int,
 ) ([]bidding.Final, error) {
 	return s.Bidding.Finals(ctx, RoundOf(number, t, no), t.Rounds[no-1].Finals)
@@ -41,7 +41,7 @@ type FinalPriceEntry struct {
 
 // BuyerFinals returns the buyer's view of the rounds of final prices that followed the offer round r. Only closed
 // rounds have prices.
-func (s *TenderService) BuyerFinals(
+func (s *Service) BuyerFinals(
 	ctx context.Context, t purchases.Tender, r bidding.Round,
 ) (list []FinalPriceRound, err error) {
 	finals, err := s.FinalRounds(ctx, r.Case, t, r.No)
@@ -65,7 +65,7 @@ func (s *TenderService) BuyerFinals(
 }
 
 // finalEntries returns what each qualified bidder did in a closed round of final prices.
-func (s *TenderService) finalEntries(ctx context.Context, f bidding.Final) ([]FinalPriceEntry, error) {
+func (s *Service) finalEntries(ctx context.Context, f bidding.Final) ([]FinalPriceEntry, error) {
 	entries, firms := make([]FinalPriceEntry, len(f.Call.Bidders)), make([]identity.Firm, len(f.Call.Bidders))
 	for i, b := range f.Call.Bidders {
 		entries[i], firms[i] = FinalPriceEntry{

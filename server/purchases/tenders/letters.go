@@ -15,7 +15,7 @@ import (
 )
 
 // LetterCaseNumber returns the number of the case that was filed for a letter, or "".
-func (s *TenderService) LetterCaseNumber(ctx context.Context, l bidding.Letter) (string, error) {
+func (s *Service) LetterCaseNumber(ctx context.Context, l bidding.Letter) (string, error) {
 	c, err := s.Reader.Command(ctx, l.Key())
 	if procedure.AsError(err) != nil {
 		return "", nil
@@ -47,7 +47,7 @@ type SupplierLetter struct {
 
 // loadReadableLetters returns a purchase's letters and its case, or no letters if the user may not read them. may
 // reports whether the user may also register them; the agency and the examiners of the case only read.
-func (s *TenderService) loadReadableLetters(
+func (s *Service) loadReadableLetters(
 	ctx context.Context, number string,
 ) (all []bidding.Letter, c record.Case, may bool, err error) {
 	if c, err = s.Access.VisibleCase(ctx, number); err != nil {
@@ -71,7 +71,7 @@ func (s *TenderService) loadReadableLetters(
 }
 
 // ListCaseLetters returns the suppliers' letters about a purchase, or none if the user may not read them.
-func (s *TenderService) ListCaseLetters(ctx context.Context, in *rest.CasePath) (*rest.Reply[[]SupplierLetter], error) {
+func (s *Service) ListCaseLetters(ctx context.Context, in *rest.CasePath) (*rest.Reply[[]SupplierLetter], error) {
 	all, c, may, err := s.loadReadableLetters(ctx, in.Number)
 	list := []SupplierLetter{}
 	if err != nil || len(all) == 0 {
@@ -122,7 +122,7 @@ type letterInput struct {
 // registerLetter starts the case of a supplier's letter, filing it first if needed, and returns it. For a timely 质疑
 // it also accepts the open registration task. It refuses an untimely 质疑, which is closed by its own task, and any
 // user but the buyer.
-func (s *TenderService) registerLetter(ctx context.Context, in *letterInput) (*cases.FilingResult, error) {
+func (s *Service) registerLetter(ctx context.Context, in *letterInput) (*cases.FilingResult, error) {
 	all, c, may, err := s.loadReadableLetters(ctx, in.Number)
 	if err != nil {
 		return nil, err

@@ -30,7 +30,7 @@ type letterFiling struct {
 
 // letterApplication builds the application that files a letter as a case of its own. about is the purchase's case; the
 // result is nil if its procedure answers letters itself.
-func (s *TenderService) letterApplication(
+func (s *Service) letterApplication(
 	ctx context.Context,
 	l bidding.Letter,
 	about record.Case,
@@ -57,7 +57,7 @@ func (s *TenderService) letterApplication(
 
 // fileLetter stores the command that files a letter as a case, with its attachments, or returns the one stored earlier.
 // It validates nothing: a late letter needs an answer too.
-func (s *TenderService) fileLetter(
+func (s *Service) fileLetter(
 	ctx context.Context, l bidding.Letter, f letterFiling, files []Enclosure,
 ) (record.Command, error) {
 	stored, err := s.Reader.Command(ctx, l.Key())
@@ -86,7 +86,7 @@ func (s *TenderService) fileLetter(
 
 // StartLetterCase files and starts the case of the stored letter id about purchase number, unless such
 // letters get no case.
-func (s *TenderService) StartLetterCase(ctx context.Context, number, id string, files []Enclosure) error {
+func (s *Service) StartLetterCase(ctx context.Context, number, id string, files []Enclosure) error {
 	about, err := s.Reader.Case(ctx, access.Everything, number)
 	if err != nil {
 		return err
@@ -113,7 +113,7 @@ func (s *TenderService) StartLetterCase(ctx context.Context, number, id string, 
 
 // letterNotes returns the intake's findings on an unanswered 质疑 about an open purchase. registered is the 质疑's own
 // case number, or "".
-func (s *TenderService) letterNotes(
+func (s *Service) letterNotes(
 	ctx context.Context, l bidding.Letter, about record.Case, registered string,
 ) (notes []string, err error) {
 	if l.About == purchases.AboutQuestion || !about.State.Open() {
@@ -137,7 +137,7 @@ func (s *TenderService) letterNotes(
 
 // refuseUntimely returns the error for a 质疑 that came outside its period. number is the 质疑's own case, in which the
 // buyer must reply.
-func (s *TenderService) refuseUntimely(ctx context.Context, f letterFiling, number string) error {
+func (s *Service) refuseUntimely(ctx context.Context, f letterFiling, number string) error {
 	check, err := f.intake.Check(ctx, f.form, f.who, s.Clock.Now())
 	if err != nil {
 		return err
@@ -164,7 +164,7 @@ type Enclosure struct {
 }
 
 // storeEnclosures stores the files of a letter as attachments of its sender.
-func (s *TenderService) storeEnclosures(
+func (s *Service) storeEnclosures(
 	ctx context.Context, files []Enclosure, by procedure.Actor,
 ) (ids []string, err error) {
 	for _, f := range files {

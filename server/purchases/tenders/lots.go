@@ -18,14 +18,14 @@ type PurchaseLot struct {
 }
 
 // LotsOf returns the lots of a case, or nil if it is not divided.
-func (s *TenderService) LotsOf(ctx context.Context, c record.Case) ([]purchases.Lot, error) {
+func (s *Service) LotsOf(ctx context.Context, c record.Case) ([]purchases.Lot, error) {
 	if lots := s.Hooks[c.Kind].Lots; lots != nil {
 		return lots(ctx, c.Number)
 	}
 	return nil, nil
 }
 
-func (s *TenderService) listCaseLots(ctx context.Context, in *rest.CasePath) (*rest.Reply[[]PurchaseLot], error) {
+func (s *Service) listCaseLots(ctx context.Context, in *rest.CasePath) (*rest.Reply[[]PurchaseLot], error) {
 	c, err := s.Access.VisibleCase(ctx, in.Number)
 	if err != nil {
 		return nil, err

@@ -71,13 +71,13 @@ type CaseNotices struct {
 }
 
 // PublishesNotices reports whether this feature handles the notices of a kind of case.
-func (s *TenderService) PublishesNotices(kind procedure.Kind) bool {
+func (s *Service) PublishesNotices(kind procedure.Kind) bool {
 	return s.Hooks[kind].NoticeDuties != nil || s.ServesPurchase(procedure.Procedure{Kind: kind})
 }
 
 // LoadNotices returns a case's notices, what the law requires for each, and where each was published. Cases of other
 // features get none.
-func (s *TenderService) LoadNotices(ctx context.Context, c record.Case) (p CaseNotices, err error) {
+func (s *Service) LoadNotices(ctx context.Context, c record.Case) (p CaseNotices, err error) {
 	if !s.PublishesNotices(c.Kind) {
 		return p, nil
 	}
@@ -122,7 +122,7 @@ func (s *TenderService) LoadNotices(ctx context.Context, c record.Case) (p CaseN
 
 // invitationMedium returns where and when a notice that invites suppliers was published, or "" if that is not recorded.
 // For a lot's excerpt it returns the placement of the project's notice.
-func (s *TenderService) invitationMedium(
+func (s *Service) invitationMedium(
 	ctx context.Context,
 	c record.Case,
 	notice string,
@@ -168,7 +168,7 @@ func viewPlacement(p placement.Placement) PlacementView {
 
 // noticePublisher returns the actor as which the session publishes the notices of a case: the buyer or agent of a
 // purchase, and otherwise the post that files such cases.
-func (s *TenderService) noticePublisher(ctx context.Context, c record.Case) (procedure.Actor, bool, error) {
+func (s *Service) noticePublisher(ctx context.Context, c record.Case) (procedure.Actor, bool, error) {
 	p, _ := s.Cases.Procedure(c.Kind)
 	if !s.PublishesNotices(c.Kind) || s.ServesPurchase(p) {
 		return s.tenderActor(ctx, c)
@@ -178,7 +178,7 @@ func (s *TenderService) noticePublisher(ctx context.Context, c record.Case) (pro
 }
 
 // listCasePlacements returns the notices of a visible case, each with where it was published outside.
-func (s *TenderService) listCasePlacements(
+func (s *Service) listCasePlacements(
 	ctx context.Context,
 	in *rest.CasePath,
 ) (*rest.Reply[CasePlacements], error) {
@@ -228,7 +228,7 @@ func (s *TenderService) listCasePlacements(
 
 // recordPlacement stores where a notice was published outside, or a correction or retraction, and then logs it in the
 // case. Only the notice's publisher may. A repeated request completes what the first left undone.
-func (s *TenderService) recordPlacement(
+func (s *Service) recordPlacement(
 	ctx context.Context, in *rest.CaseBody[PlacementEntry],
 ) (*rest.Reply[CasePlacements], error) {
 	c, err := s.Access.VisibleCase(ctx, in.Number)

@@ -21,12 +21,12 @@ const blankOrigin = "＿＿＿＿＿＿＿＿"
 
 // PrintedOrigin returns the configured public URL for printed and copied texts, or a blank to fill in if there is none.
 // The request's origin would be wrong, because officials often work on an internal address.
-func (s *TenderService) PrintedOrigin() string {
+func (s *Service) PrintedOrigin() string {
 	return cmp.Or(strings.TrimSuffix(s.PublicURL, "/"), blankOrigin)
 }
 
 // PrintedText returns the text of a notice with full addresses, for printing and copying.
-func (s *TenderService) PrintedText(text string) string { return WithOrigin(text, s.PrintedOrigin()) }
+func (s *Service) PrintedText(text string) string { return WithOrigin(text, s.PrintedOrigin()) }
 
 // WithOrigin puts origin before each path of a purchase's public page in text, so that the path becomes a full URL.
 func WithOrigin(text, origin string) string {
@@ -49,7 +49,7 @@ func (p CaseNotices) Label(n record.Notice) string {
 }
 
 // loadEnclosedFiles returns the attachments that a notice has published.
-func (s *TenderService) loadEnclosedFiles(ctx context.Context, duty purchases.NoticeDuty) ([]record.Attachment, error) {
+func (s *Service) loadEnclosedFiles(ctx context.Context, duty purchases.NoticeDuty) ([]record.Attachment, error) {
 	files, err := s.LoadAttachments(ctx, duty.Files)
 	return slices.DeleteFunc(files, func(f record.Attachment) bool {
 		return !strings.Contains(f.Name, duty.FileWord)
@@ -57,7 +57,7 @@ func (s *TenderService) loadEnclosedFiles(ctx context.Context, duty purchases.No
 }
 
 // PublicFiles returns the files of a notice that anybody may download, and the notes on withdrawn ones.
-func (s *TenderService) PublicFiles(
+func (s *Service) PublicFiles(
 	ctx context.Context,
 	duty purchases.NoticeDuty,
 ) ([]record.Attachment, []string, error) {
@@ -68,12 +68,13 @@ func (s *TenderService) PublicFiles(
 	return s.Cases.ApplyWithdrawals(ctx, files)
 }
 
+// NoticeFilePath returns the public path of a file that a notice has published.
 func NoticeFilePath(number string, f record.Attachment) string {
 	return PublicPath(number) + "/notices/" + url.PathEscape(f.ID)
 }
 
 // noticeCopy returns a notice as it is pasted into the official platform, with the addresses of its public files.
-func (s *TenderService) noticeCopy(ctx context.Context, n record.Notice, duty purchases.NoticeDuty) (string, error) {
+func (s *Service) noticeCopy(ctx context.Context, n record.Notice, duty purchases.NoticeDuty) (string, error) {
 	lines := []string{n.Title + n.TitleMark(), s.PrintedText(n.NotedText())}
 	files, _, err := s.PublicFiles(ctx, duty)
 	for _, f := range files {
@@ -83,7 +84,7 @@ func (s *TenderService) noticeCopy(ctx context.Context, n record.Notice, duty pu
 }
 
 // ListPublications returns the documents of a case's current invitation, and the files of its notices.
-func (s *TenderService) ListPublications(ctx context.Context, c record.Case) (all []cases.Publication, _ error) {
+func (s *Service) ListPublications(ctx context.Context, c record.Case) (all []cases.Publication, _ error) {
 	tender, invites, err := s.LoadTender(ctx, c)
 	if err != nil {
 		return nil, err

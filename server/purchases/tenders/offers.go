@@ -35,7 +35,7 @@ type OpenedRounds struct {
 // LoadVisibleOffers decrypts the opened offers of the round numbered no, from 1. If no is 0, it takes all rounds of a
 // call for projects, or the last round of a purchase. A user who neither conducts the tender nor examines the case gets
 // the state "none" and no error.
-func (s *TenderService) LoadVisibleOffers(ctx context.Context, number string, no int) (v OpenedRounds, err error) {
+func (s *Service) LoadVisibleOffers(ctx context.Context, number string, no int) (v OpenedRounds, err error) {
 	v.State = "none"
 	c, err := s.Access.VisibleCase(ctx, number)
 	if err != nil {
@@ -96,6 +96,7 @@ func (s *TenderService) LoadVisibleOffers(ctx context.Context, number string, no
 	return v, nil
 }
 
+// OfferFileInput names a file of an opened offer.
 type OfferFileInput struct {
 	rest.CasePath
 	Round int `query:"round" minimum:"0" doc:"the number of the round of offers, as in the list"`
@@ -103,7 +104,7 @@ type OfferFileInput struct {
 	File  int `path:"file" minimum:"1" doc:"the file's position in the offer"`
 }
 
-func (s *TenderService) downloadOfferFile(ctx context.Context, in *OfferFileInput) (*rest.Stream, error) {
+func (s *Service) downloadOfferFile(ctx context.Context, in *OfferFileInput) (*rest.Stream, error) {
 	f, content, err := s.OpenOfferFile(ctx, in)
 	if err != nil {
 		return nil, err
@@ -118,7 +119,7 @@ func (s *TenderService) downloadOfferFile(ctx context.Context, in *OfferFileInpu
 }
 
 // OpenOfferFile decrypts a file of an opened offer. For a user who may not read the offers, the file is not found.
-func (s *TenderService) OpenOfferFile(ctx context.Context, in *OfferFileInput) (f bidding.File, _ []byte, _ error) {
+func (s *Service) OpenOfferFile(ctx context.Context, in *OfferFileInput) (f bidding.File, _ []byte, _ error) {
 	missing := procedure.Errorf(procedure.NotFound, bidding.CodeNone, "未找到该响应文件，或文件尚未开启。")
 	opened, err := s.LoadVisibleOffers(ctx, in.Number, in.Round)
 	if err != nil {

@@ -11,7 +11,7 @@ import (
 var openOffersPolicy = policy.Policy{Who: policy.SignedIn, Object: policy.OpensOffers}
 
 // Routes returns the JSON routes of a tender.
-func (s *TenderService) Routes() []rest.Route {
+func (s *Service) Routes() []rest.Route {
 	return []rest.Route{
 		rest.Get("/cases/{number}/offers/{offer}/files/{file}", "offerFile", openOffersPolicy, "下载响应文件",
 			rest.Bind(s.downloadOfferFile)),

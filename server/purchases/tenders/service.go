@@ -8,6 +8,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/casecache"
 	"gongzhi/internal/clock"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/purchases"
@@ -21,11 +22,11 @@ import (
 
 // Service serves the buyer's side of tenders, and the experts' pages.
 // Its exported fields are required, unless Deps in the parent package says otherwise.
-type TenderService struct {
+type Service struct {
 	Access     *access.Directory
 	Cases      *cases.Service
 	Hooks      map[procedure.Kind]purchases.Hooks
-	Reader     TenderReader
+	Reader     Reader
 	Bidding    bidding.Safe
 	Contracts  contracts.Store
 	Placements placement.Store
@@ -40,7 +41,7 @@ type TenderService struct {
 }
 
 // Reader is the part of the store that this package reads.
-type TenderReader interface {
+type Reader interface {
 	Attachments(ctx context.Context, ids []string) ([]record.Attachment, error)
 	// Calendar returns a version of the calendar. The empty version means the current one.
 	Calendar(ctx context.Context, version string) (*calendar.Calendar, error)

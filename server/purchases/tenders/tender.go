@@ -16,7 +16,8 @@ import (
 // SuppliersPath is the root of the pages for suppliers (供应商). They are rendered on the server and need no script.
 const SuppliersPath = "/gys"
 
-func (s *TenderService) LoadAttachments(ctx context.Context, ids []string) ([]record.Attachment, error) {
+// LoadAttachments returns the attachments with the given ids.
+func (s *Service) LoadAttachments(ctx context.Context, ids []string) ([]record.Attachment, error) {
 	if len(ids) == 0 {
 		return nil, nil
 	}
@@ -29,7 +30,7 @@ func PreciseTime(t time.Time) string {
 }
 
 // LoadTender returns the tender of a case. ok is false if the case has never invited suppliers.
-func (s *TenderService) LoadTender(ctx context.Context, c record.Case) (t purchases.Tender, ok bool, err error) {
+func (s *Service) LoadTender(ctx context.Context, c record.Case) (t purchases.Tender, ok bool, err error) {
 	readTender := s.Hooks[c.Kind].Tender
 	if readTender == nil {
 		return t, false, nil
@@ -63,10 +64,11 @@ func RoundOf(number string, t purchases.Tender, no int) bidding.Round {
 	return bidding.Round{Case: number, No: no, Until: t.Rounds[no-1].Until, Least: t.Rounds[no-1].Least}
 }
 
+// PublicPath returns the path of the page on which suppliers see a purchase.
 func PublicPath(number string) string { return SuppliersPath + "/cg/" + url.PathEscape(number) }
 
 // ServesPurchase reports whether a procedure takes offers or leads to a contract.
-func (s *TenderService) ServesPurchase(p procedure.Procedure) bool {
+func (s *Service) ServesPurchase(p procedure.Procedure) bool {
 	hooks := s.Hooks[p.Kind]
 	return hooks.Tender != nil || hooks.SignedContract != nil || hooks.Settles != nil
 }

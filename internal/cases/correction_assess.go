@@ -213,7 +213,7 @@ func (a *assessment) walkRecord(ctx context.Context) error {
 		case e.AsStandard() != nil:
 			corrected.Fields = procedure.NewPatch(a.was.form, a.is.form).Merge(e.Fields)
 		case e.Type == procedure.BallotCounted:
-			corrected.Fields = a.patch.RespellCandidates(e.Fields)
+			corrected.Fields = procedure.RespellCandidates(a.patch, e.Fields)
 		case e.Type == procedure.NoticePosted && e.Seq > a.Since:
 			corrected, err = a.assessNotice(ctx, e, a.events[i+1:])
 		}

@@ -29,8 +29,8 @@ type Admissions interface {
 // UnboundCommunities finds the admitted list items that text matches on a day. It returns, by item number, those of the
 // given communities for which the item was not admitted. An item that was admitted for all of them is absent. An
 // admission for a merged community applies to its successor.
-func (l List) UnboundCommunities(
-	ctx context.Context, r Admissions, day calendar.Date, text string, communities []string,
+func UnboundCommunities(
+	ctx context.Context, l List, r Admissions, day calendar.Date, text string, communities []string,
 ) (map[string][]string, error) {
 	uncovered := map[string][]string{}
 	for _, hit := range rules.Match(l.ItemsOn(day), text) {

@@ -67,14 +67,3 @@ type Called struct {
 	Fields     []string `json:"fields,omitempty"` // the titles of the fields that were sent
 	Failure    string   `json:"failure,omitempty"`
 }
-
-func describeCall(_ Event, p Called) string {
-	if p.Failure != "" {
-		return fmt.Sprintf("%s：未送达「%s」，%s。系统将继续重发。", p.Title, p.Connection, p.Failure)
-	}
-	sent := "办件编号"
-	for _, title := range p.Fields {
-		sent += "、" + title
-	}
-	return fmt.Sprintf("%s：「%s」已收到。发送的内容：%s。", p.Title, p.Connection, sent)
-}

@@ -146,17 +146,17 @@ func (a Actor) Title() string {
 		name += " 代 " + a.ForName
 	}
 	if a.Post != "" {
-		name = withRemark(name, a.Post)
+		name = WithRemark(name, a.Post)
 	}
 	if a.Preparer != "" {
-		name = withRemark(name, a.PreparerName+" 代拟")
+		name = WithRemark(name, a.PreparerName+" 代拟")
 	}
 	return name
 }
 
-// withRemark adds a remark in brackets to a name. If the name ends in brackets, the remark joins them, unless
+// WithRemark adds a remark in brackets to a name. If the name ends in brackets, the remark joins them, unless
 // they have it already.
-func withRemark(name, remark string) string {
+func WithRemark(name, remark string) string {
 	open, bracketed := strings.CutSuffix(name, "）")
 	switch {
 	case !bracketed:
@@ -180,7 +180,7 @@ type Holder struct {
 // Title returns the holder's display name: «梧桐里街道办事处» or «示例-李四（区财政局）».
 func (h Holder) Title() string {
 	if h.User != "" {
-		return withRemark(h.UserName, h.UnitName)
+		return WithRemark(h.UserName, h.UnitName)
 	}
 	return h.UnitName
 }

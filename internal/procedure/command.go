@@ -1,6 +1,7 @@
 package procedure
 
 import (
+	"cmp"
 	"encoding/json"
 	"strings"
 	"time"
@@ -211,3 +212,43 @@ func IsReservedClock(clock string) bool {
 	}
 	return strings.HasPrefix(clock, "display:") // one of several
 }
+
+var actionTitles = map[Action]string{
+	ActAnswer:         "办理",
+	ActTransfer:       "转办",
+	ActDelegate:       "委派",
+	ActAddBefore:      "前加签",
+	ActAddAfter:       "后加签",
+	ActRemoveSigner:   "减签",
+	ActTakeBack:       "撤回",
+	ActUrge:           "催办",
+	ActRead:           "已阅",
+	ActEscalate:       "上报上级",
+	ActExtend:         "延期",
+	ActSendBack:       "退回到环节",
+	ActStart:          "发起",
+	ActWithdraw:       "撤销",
+	ActTerminate:      "终止",
+	ActCopy:           "抄送",
+	ActPause:          "暂停计时",
+	ActResume:         "恢复计时",
+	ActComplain:       "反映加码",
+	ActSuspend:        "挂起",
+	ActContinue:       "解除挂起",
+	ActRepublish:      "补公示",
+	ActRedate:         "重算期限",
+	ActAmend:          "提出变更",
+	ActReseat:         "调整办理人",
+	ActCorrect:        "更正",
+	ActDropCorrection: "撤回更正",
+	ActPlace:          "登记发布情况",
+	ActCloseReview:    "结束会审",
+	ActSeparate:       "撤销并案",
+	ActSetAside:       "撤销拒绝",
+	ActMigrate:        "改按新版办理",
+	ActObject:         "提出异议",
+	ActReply:          "答复异议",
+}
+
+// Title returns the action's Chinese label.
+func (a Action) Title() string { return cmp.Or(actionTitles[a], string(a)) }

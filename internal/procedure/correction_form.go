@@ -37,7 +37,7 @@ func (p Procedure) WithValues(form, values json.RawMessage) (json.RawMessage, []
 		}
 	}
 
-	return encodeTree(edited), found, nil
+	return EncodeTree(edited), found, nil
 }
 
 // SpreadNames returns the form after, in which each name that was corrected in one of r.Names is corrected in the
@@ -48,13 +48,13 @@ func (r CorrectionRules) SpreadNames(before, after json.RawMessage) json.RawMess
 	renamed := map[string]string{}
 	var inLists []*strings.Replacer
 	for _, e := range patch.Edits() {
-		was, _ := e.before.(string)
-		is, _ := e.after.(string)
+		was, _ := e.Before.(string)
+		is, _ := e.After.(string)
 		if !slices.Contains(r.Names, schemaPath(e.Path)) || was == "" || is == "" {
 			continue
 		}
-		if !slices.Contains(r.listNames(patch.before), is) &&
-			!slices.Contains(r.listNames(map[string]any{e.Field(): asObject(patch.after)[e.Field()]}), was) {
+		if !slices.Contains(r.listNames(patch.Before), is) &&
+			!slices.Contains(r.listNames(map[string]any{e.Field(): AsObject(patch.After)[e.Field()]}), was) {
 			renamed[was] = is
 			inLists = append(inLists, strings.NewReplacer("（"+was+"、", "（"+is+"、", "、"+was+"、", "、"+is+"、",
 				"、"+was+"）", "、"+is+"）"))
@@ -65,7 +65,7 @@ func (r CorrectionRules) SpreadNames(before, after json.RawMessage) json.RawMess
 		return after
 	}
 
-	return encodeTree(r.mapNames(patch.after, "", func(name string) string {
+	return EncodeTree(r.mapNames(patch.After, "", func(name string) string {
 		if is, found := renamed[name]; found {
 			return is
 		}

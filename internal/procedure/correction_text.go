@@ -11,7 +11,6 @@ import (
 	"unicode/utf8"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/procedure/blocks"
 	"gongzhi/internal/slicex"
 	"gongzhi/rules"
 )
@@ -31,7 +30,7 @@ func (p Procedure) DescribeChanges(before, after json.RawMessage, unitName func(
 	root := formField{Properties: p.schema().Properties}
 	var changes []ChangedValue
 	for _, e := range NewPatch(p.WithTicksStated(before), p.WithTicksStated(after)).Edits() {
-		field, value := root, e.whole
+		field, value := root, e.Whole
 		var titles []string
 		for depth, step := range e.Path {
 			if rows, is := value.([]any); is {
@@ -40,7 +39,7 @@ func (p Procedure) DescribeChanges(before, after json.RawMessage, unitName func(
 				titles = append(titles, w.rowTitle(field, schemaPath(e.Path[:depth]), value, i))
 				continue
 			}
-			field, value = field.Properties[step], asObject(value)[step]
+			field, value = field.Properties[step], AsObject(value)[step]
 			titles = append(titles, cmp.Or(field.Title, step))
 		}
 
@@ -48,8 +47,8 @@ func (p Procedure) DescribeChanges(before, after json.RawMessage, unitName func(
 		changes = append(changes, ChangedValue{
 			Field: e.Field(),
 			Title: strings.Join(titles, " · "),
-			Was:   w.text(field, path, e.before),
-			Now:   w.text(field, path, e.after),
+			Was:   w.text(field, path, e.Before),
+			Now:   w.text(field, path, e.After),
 		})
 	}
 
@@ -69,14 +68,14 @@ type valueWriter struct {
 // schema, at a schemaPath.
 func (w valueWriter) rowTitle(f formField, path string, row any, i int) string {
 	const mostTexts, longestText = 2, 40
-	name, _ := asObject(row)["name"].(string)
-	if unit, has := asObject(row)[UnitColumn].(string); has && name == "" {
+	name, _ := AsObject(row)["name"].(string)
+	if unit, has := AsObject(row)[UnitColumn].(string); has && name == "" {
 		name = w.unitName(unit)
 	}
 
 	var texts []string
 	for _, column := range f.Required { // unlike the properties, these are in order
-		text, _ := asObject(row)[column].(string)
+		text, _ := AsObject(row)[column].(string)
 		isPlain := w.Widgets[path+"."+column] == "" && f.Properties[column].Format == "" &&
 			len(f.Properties[column].OneOf) == 0
 		if isPlain && text != "" && utf8.RuneCountInString(text) <= longestText && len(texts) < mostTexts {
@@ -120,7 +119,7 @@ func (w valueWriter) text(f formField, path string, value any) string {
 	case map[string]any:
 		var parts []string
 		for _, name := range slices.Sorted(maps.Keys(v)) {
-			if pruneEmpty(v[name]) != nil {
+			if PruneEmpty(v[name]) != nil {
 				column := f.Properties[name]
 				parts = append(parts, cmp.Or(column.Title, name)+"："+w.text(column, path+"."+name, v[name]))
 			}
@@ -131,60 +130,3 @@ func (w valueWriter) text(f formField, path string, value any) string {
 }
 
 const notFilled = "（未填写）"
-
-// CorrectionNotice returns the notice that corrects the notice, for the same readers. It does not call that notice
-// wrong, because a correction may also change a value that was right. The recorder adds its ListDifferences.
-func CorrectionNotice(notice Posted) Posted {
-	day := WithoutWeekdays(calendar.DateOf(notice.From).Long())
-	return Posted{
-		What:     NoticeOfCorrection,
-		Corrects: notice.Notice,
-		Title:    "更正公告：" + notice.Title,
-		Text:     day + "发布的《" + notice.Title + "》，现作如下修改。",
-		Signed:   notice.Signed,
-		Local:    notice.Local,
-		District: notice.District,
-	}
-}
-
-// CorrectionOfSummary is CorrectionNotice for a notice that only summarises another body's.
-func CorrectionOfSummary(summary Posted) Posted {
-	correction := CorrectionNotice(summary)
-	correction.Text = "本系统登载的《" + summary.Title + "》摘要登记有误，现更正如下。"
-	return correction
-}
-
-// ListDifferences returns the sentences in which two texts of a notice differ, as pairs labelled 原为 (was) and 现为
-// (is now).
-func ListDifferences(before, after string) (body blocks.Body) {
-	was, is := splitSentences(before), splitSentences(after)
-	if len(was) != len(is) {
-		was, is = []string{joinMissing(was, is)}, []string{joinMissing(is, was)}
-	}
-	for i := range was {
-		if was[i] != is[i] {
-			body = blocks.Join(body, blocks.Pair("原为", cmp.Or(was[i], "（无此项）")),
-				blocks.Pair("现为", cmp.Or(is[i], "（删去）")))
-		}
-	}
-	return blocks.Join(body, blocks.Text("其余内容不变。"))
-}
-
-// splitSentences splits a text at line breaks and full stops.
-func splitSentences(text string) []string {
-	return strings.FieldsFunc(text, func(r rune) bool { return r == '\n' || r == '。' })
-}
-
-// joinMissing joins the sentences of some that others lack.
-func joinMissing(some, others []string) string {
-	others = slices.Clone(others)
-	var missing []string
-	for _, sentence := range some {
-		if i := slices.Index(others, sentence); i >= 0 {
-			others = slices.Delete(others, i, i+1)
-		} else {
-			missing = append(missing, sentence)
-		}
-	}
-	return strings.Join(missing, "；")
-}

@@ -37,3 +37,12 @@ func (p Clocked) PausedFrom(at time.Time) time.Time {
 	}
 	return from
 }
+
+// GroundDeferred is the ground of the pause with which a meeting puts a case off (暂缓). Command.Happened has the
+// meeting's day. It does not pause the EmergencyClock.
+const GroundDeferred = "deferred"
+
+// DescribeDeferral says which meeting has put a case off, for a pause on GroundDeferred.
+func (p Clocked) DescribeDeferral() string {
+	return WithoutWeekdays(p.DeferredOn.Long()) + "的会议决定暂缓，留待下次会议审定，「" + p.Title + "」暂停计时"
+}

@@ -13,10 +13,6 @@ import (
 // In an emergency, communities begin a department's work before it is admitted and put on the district's list. This
 // file finds such work, so that nobody takes its absence from the list for a right to refuse it.
 
-// EmergencyClock is the name and the title of the period within which the admission of emergency work must be
-// published. It stops when the work is listed, and when the communities are told to stop.
-const EmergencyClock = "紧急事项补办时限"
-
 // LapseWarningDays is how many working days before the last day of the EmergencyClock people are warned.
 const LapseWarningDays = 2
 

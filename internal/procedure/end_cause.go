@@ -56,3 +56,35 @@ func (o Outcome) RemovalReason() string {
 
 // AwaitsLastReports is the Waiting.What of a case whose work has run to its end, and which stays open for reports.
 const AwaitsLastReports = "reports"
+
+var endings = map[CaseState]string{
+	Completed: "已办结", Rejected: "未通过", Refused: "不予受理", Withdrawn: "已撤销", Cancelled: "批准后撤销",
+	Revoked: "撤销批准", Lapsed: "已失效", Terminated: "已终止",
+}
+
+// Ending returns the label of a final state: 已办结. It is empty while the case is open.
+func (s CaseState) Ending() string { return endings[s] }
+
+// Ending returns the procedure's own label of a final state (申请单位终止), or else the default one.
+func (p Procedure) Ending(s CaseState) string { return cmp.Or(p.Ends[s], endings[s]) }
+
+// StateName returns the Chinese label of a case's state, as programs read it.
+func (p Procedure) StateName(s CaseState) string {
+	switch {
+	case p.AtOnce && (s.Open() || s == Completed): // what is open is that others take note
+		return "已生效"
+	case s == Running:
+		return "办理中"
+	case s == Executing:
+		return cmp.Or(p.ExecutionName, "执行中")
+	}
+	return cmp.Or(p.ExportedEnds[s], p.Ending(s))
+}
+
+// EndName returns what pages show in place of StateName. It is empty if they show the same.
+func (p Procedure) EndName(s CaseState) string {
+	if p.ExportedEnds[s] == "" {
+		return ""
+	}
+	return p.Ending(s)
+}

@@ -496,7 +496,7 @@ type Published struct {
 type ListChange struct {
 	Op   string   `json:"op"` // add, change, remove
 	Item ListItem `json:"item"`
-	// KeepsAdmission marks a revision's change of admitted work: see ListItem.WithAdmissionOf.
+	// KeepsAdmission marks a revision's change of admitted work: see worklist.WithAdmissionOf.
 	KeepsAdmission bool `json:"keeps_admission,omitempty"`
 }
 
@@ -534,3 +534,9 @@ func NewEvent(kind EventType, at time.Time, by Actor, command string, payload an
 	}
 	return Event{Type: kind, At: at.UTC().Truncate(time.Microsecond), Actor: by, Command: command, Data: b}
 }
+
+// The warning levels of a task, called cards.
+const (
+	CardYellow = "yellow" // the deadline is near (黄牌)
+	CardRed    = "red"    // the deadline has passed (红牌)
+)

@@ -4,48 +4,18 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
+	"strconv"
 	"strings"
 	"time"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/slicex"
 )
 
 // This file turns the events of a case into the Chinese sentences of the log that users read.
 
 // Reassign is the label of a transfer by an operator, who reassigns other people's tasks.
 const Reassign = "改派"
-
-// groundTitles are the grounds on which a clock may be paused (中止计时的事由).
-var groundTitles = map[string]string{
-	"supplement":   "补正材料",
-	"review":       "专家评审",
-	"inspection":   "勘验检查",
-	"hearing":      "听证",
-	"mediation":    "调解",
-	GroundOther:    "其他事由",
-	GroundDeferred: "会议决定暂缓",
-	"remedy":       "处理质疑、投诉",
-}
-
-// GroundTitle returns the Chinese title of a ground for a pause, or the ground itself if it has none.
-func GroundTitle(ground string) string { return cmp.Or(groundTitles[ground], ground) }
-
-// PauseGrounds returns the grounds that a person may give, in display order.
-func PauseGrounds() []string {
-	return []string{"review", "inspection", "hearing", "mediation", GroundOther}
-}
-
-// GroundOther is the ground of a pause for any reason that its opinion states. It pauses only default periods.
-const GroundOther = "other"
-
-// GroundDeferred is the ground of the pause with which a meeting puts a case off (暂缓). Command.Happened has the
-// meeting's day. It does not pause the EmergencyClock.
-const GroundDeferred = "deferred"
-
-// DescribeDeferral says which meeting has put a case off, for a pause on GroundDeferred.
-func (p Clocked) DescribeDeferral() string {
-	return WithoutWeekdays(p.DeferredOn.Long()) + "的会议决定暂缓，留待下次会议审定，「" + p.Title + "」暂停计时"
-}
 
 var rungTexts = map[Rung]string{
 	RungEarly:  "提醒办理人：即将到期",
@@ -54,49 +24,10 @@ var rungTexts = map[Rung]string{
 	RungRed:    "亮红牌：已过期限，尚未办理",
 }
 
-var actionTitles = map[Action]string{
-	ActAnswer:         "办理",
-	ActTransfer:       "转办",
-	ActDelegate:       "委派",
-	ActAddBefore:      "前加签",
-	ActAddAfter:       "后加签",
-	ActRemoveSigner:   "减签",
-	ActTakeBack:       "撤回",
-	ActUrge:           "催办",
-	ActRead:           "已阅",
-	ActEscalate:       "上报上级",
-	ActExtend:         "延期",
-	ActSendBack:       "退回到环节",
-	ActStart:          "发起",
-	ActWithdraw:       "撤销",
-	ActTerminate:      "终止",
-	ActCopy:           "抄送",
-	ActPause:          "暂停计时",
-	ActResume:         "恢复计时",
-	ActComplain:       "反映加码",
-	ActSuspend:        "挂起",
-	ActContinue:       "解除挂起",
-	ActRepublish:      "补公示",
-	ActRedate:         "重算期限",
-	ActAmend:          "提出变更",
-	ActReseat:         "调整办理人",
-	ActCorrect:        "更正",
-	ActDropCorrection: "撤回更正",
-	ActPlace:          "登记发布情况",
-	ActCloseReview:    "结束会审",
-	ActSeparate:       "撤销并案",
-	ActSetAside:       "撤销拒绝",
-	ActMigrate:        "改按新版办理",
-	ActObject:         "提出异议",
-	ActReply:          "答复异议",
-}
-
-// Title returns the action's Chinese label.
-func (a Action) Title() string { return cmp.Or(actionTitles[a], string(a)) }
-
-// Text returns a one-sentence description of the event and the name of its icon. If the payload cannot be decoded it
+// EventText returns a one-sentence description of the event and the name of its icon. If the payload cannot be decoded
+// it
 // returns the event's type, since an event log must be readable whatever release wrote it.
-func (e Event) Text() (text, icon string) {
+func EventText(e Event) (text, icon string) {
 	tell, known := describers[e.Type]
 	if !known {
 		return string(e.Type), "record"
@@ -266,7 +197,7 @@ var describers = map[EventType]describer{
 			text += "（" + p.Subject + "）"
 		}
 
-		return text + dueClause(p.Due, e.At) + p.Overdue.remark() + "。" + remark
+		return text + dueClause(p.Due, e.At) + describeOverdue(p.Overdue) + "。" + remark
 	}),
 	TaskUnmanned: newDescriber("alert", func(_ Event, p Tasked) string {
 		return FullStop(cmp.Or(p.Text, "无人可办：岗位空缺"))
@@ -297,10 +228,10 @@ var describers = map[EventType]describer{
 		if p.Due == nil {
 			return "办理期限暂停计时。"
 		}
-		return "办理期限改为 " + formatDay(p.Due.Add(-time.Nanosecond), e.At) + p.Overdue.remark() + "。"
+		return "办理期限改为 " + formatDay(p.Due.Add(-time.Nanosecond), e.At) + describeOverdue(p.Overdue) + "。"
 	}),
 	TaskAnswered: newDescriber("answer", func(e Event, p Answered) string {
-		text := withRemark(strings.TrimSpace(actorPrefix(e)), p.Holder.UnitName) + "办理「" + p.Title + "」：" +
+		text := WithRemark(strings.TrimSpace(actorPrefix(e)), p.Holder.UnitName) + "办理「" + p.Title + "」：" +
 			p.Words()
 		switch p.Mode {
 		case Rerun:
@@ -311,7 +242,7 @@ var describers = map[EventType]describer{
 		if p.Amends != nil && !p.Amends.Filled {
 			text += fmt.Sprintf("，申请表已更正（第 %d 版）", p.Amends.Version)
 		}
-		text += p.Happened.remark()
+		text += describeHappened(p.Happened)
 		if p.Late {
 			text += "。办理时已超期"
 		}
@@ -419,7 +350,7 @@ func describeTaskMove(e Event, p Moved) string {
 	}
 
 	if p.Deadline != nil && p.Deadline.Due.After(e.At) {
-		text += p.Deadline.Overdue.remark()
+		text += describeOverdue(p.Deadline.Overdue)
 	}
 	return text + "。"
 }
@@ -431,4 +362,103 @@ func citeBasis(b Basis) string {
 		return ""
 	}
 	return FullStop("依据：" + b.Text)
+}
+
+func describeCall(_ Event, p Called) string {
+	if p.Failure != "" {
+		return fmt.Sprintf("%s：未送达「%s」，%s。系统将继续重发。", p.Title, p.Connection, p.Failure)
+	}
+	sent := "办件编号"
+	for _, title := range p.Fields {
+		sent += "、" + title
+	}
+	return fmt.Sprintf("%s：「%s」已收到。发送的内容：%s。", p.Title, p.Connection, sent)
+}
+
+// describeHappened returns the log's clause about the day, or "" if h is nil.
+func describeHappened(h *Happened) string {
+	if h == nil {
+		return ""
+	}
+	text := "实际办理日期：" + WithoutWeekdays(h.Day.Long()) + "，事后登记"
+	if h.Reason != "" {
+		text += "（" + h.Reason + "）"
+	}
+	return "。" + text
+}
+
+func describeJoin(e Event, p Joined) string {
+	switch {
+	case p.Case != "" && p.Undone:
+		return p.Case + " 不再与本件一并办理。"
+	case p.Case != "":
+		return p.Case + " 并入本件，答复将同时告知该办件的反映人。"
+	case p.Why != "":
+		return p.Why + "，本件恢复单独办理。"
+	case p.Undone:
+		return actorPrefix(e) + "撤销并案，本件恢复单独办理。"
+	}
+	return "本件并入 " + p.Into + "，一并办理。"
+}
+
+func describeLetter(_ Event, p IssuedLetter) string {
+	text := "出具《" + p.Title + "》"
+	if len(p.Private) > 0 {
+		text += "，其中含保密字段，仅有权查看的人员可打开"
+	}
+	return text + "。"
+}
+
+func describeMigration(e Event, p Migrated) string {
+	text := fmt.Sprintf("%s将本件由第 %d 版改按第 %d 版办理", actorPrefix(e), p.From, p.To)
+	if p.Confirmed != "" {
+		text += "，" + p.Confirmed + " 复核"
+	}
+
+	text += "。"
+	if s := p.Standard; s != nil {
+		text += "经" + s.Approver.Title() + "确认，" + s.Describe()
+		for _, arrear := range s.Arrears {
+			text += FullStop(arrear.Describe())
+		}
+	}
+
+	for _, note := range p.Notes {
+		text += FullStop(note)
+	}
+	return text
+}
+
+func describeObjection(e Event, p Objected) string {
+	if e.Actor.Role == Resident {
+		return fmt.Sprintf("收到网上提出的公示异议（第 %d 条）。", p.No)
+	}
+	return fmt.Sprintf("%s登记了对公示的异议（第 %d 条）。", actorPrefix(e), p.No)
+}
+
+func describeReply(e Event, p Replied) string {
+	return actorPrefix(e) + "答复第 " + strings.Join(slicex.Map(p.Nos, strconv.Itoa), "、") + " 条异议：" + p.Result() +
+		"。"
+}
+
+// describeOverdue returns the log's sentence that the stage was overdue before the task reached its holder, or "" if o
+// is nil.
+func describeOverdue(o *Overdue) string {
+	switch {
+	case o == nil:
+		return ""
+	case o.HandedOnBy != nil:
+		return "。本待办由 " + o.HandedOnBy.Title() + " 于到期当日转出，超期记在其名下，不计为接办人超期"
+	case o.Suspended:
+		return "。本环节的期限在挂起期间照常计算，不计为办理人超期"
+	case o.OnLastDay:
+		return "。本待办于到期当日才送达，不计为接办人超期"
+	case o.By == nil:
+		return "。本环节此前已超期，不计为接办人超期"
+	}
+	return "。本环节已在 " + o.By.Title() + " 承办期间超期，不计为接办人超期"
+}
+
+func describeSetAside(e Event, p Overruled) string {
+	return actorPrefix(e) + "撤销拒绝，回执 " + p.Receipt + " 不再有效。"
 }

@@ -24,7 +24,7 @@ func TestNoLineHasAPeriodThatEndsBeforeItBegins(t *testing.T) {
 		} {
 			data, err := json.Marshal(payload)
 			require.NoError(t, err)
-			text, _ := Event{Type: kind, At: at, Actor: SystemEngine, Data: data}.Text()
+			text, _ := EventText(Event{Type: kind, At: at, Actor: SystemEngine, Data: data})
 			if isOver {
 				require.Contains(t, text, "届满", kind)
 				require.NotContains(t, text, "至", kind)

@@ -25,7 +25,7 @@ func TestEveryEventHasWords(t *testing.T) {
 	t.Parallel()
 	for _, kind := range allTypes() {
 		e := Event{Type: kind, Actor: SystemClock, Data: json.RawMessage(`{}`)}
-		text, icon := e.Text()
+		text, icon := EventText(e)
 		if icon == "record" || icon == "" || (kind != CasePhased && !strings.ContainsAny(text, "。：")) {
 			t.Errorf("%s: %q %q", kind, text, icon)
 		} else if strings.Contains(text, SystemClock.Name) || strings.Contains(text, "单位未知") {
@@ -184,12 +184,12 @@ func TestEventText(t *testing.T) {
 		},
 	} {
 		e := NewEvent(test.kind, at, test.actor, "", test.payload)
-		if got, _ := e.Text(); got != test.want {
+		if got, _ := EventText(e); got != test.want {
 			t.Errorf("%s\ngot  %s\nwant %s", test.kind, got, test.want)
 		}
 	}
 
-	got, icon := (Event{Type: TaskOpened, Data: json.RawMessage(`"x"`)}).Text()
+	got, icon := EventText((Event{Type: TaskOpened, Data: json.RawMessage(`"x"`)}))
 	if got != "task.opened" || icon != "record" {
 		t.Errorf("unreadable payload: %q %q", got, icon)
 	}

@@ -1,6 +1,9 @@
 package procedure
 
-import "slices"
+import (
+	"cmp"
+	"slices"
+)
 
 // This file has the rules by which an operator extends a period (延期). An extension of the case, which names no
 // task, extends its EmergencyClock.
@@ -60,3 +63,30 @@ func (k ClockSnapshot) checkExtensionDays(days int) *Error {
 	}
 	return nil
 }
+
+// EmergencyClock is the name and the title of the period within which the admission of emergency work must be
+// published. It stops when the work is listed, and when the communities are told to stop.
+const EmergencyClock = "紧急事项补办时限"
+
+// groundTitles are the grounds on which a clock may be paused (中止计时的事由).
+var groundTitles = map[string]string{
+	"supplement":   "补正材料",
+	"review":       "专家评审",
+	"inspection":   "勘验检查",
+	"hearing":      "听证",
+	"mediation":    "调解",
+	GroundOther:    "其他事由",
+	GroundDeferred: "会议决定暂缓",
+	"remedy":       "处理质疑、投诉",
+}
+
+// GroundTitle returns the Chinese title of a ground for a pause, or the ground itself if it has none.
+func GroundTitle(ground string) string { return cmp.Or(groundTitles[ground], ground) }
+
+// PauseGrounds returns the grounds that a person may give, in display order.
+func PauseGrounds() []string {
+	return []string{"review", "inspection", "hearing", "mediation", GroundOther}
+}
+
+// GroundOther is the ground of a pause for any reason that its opinion states. It pauses only default periods.
+const GroundOther = "other"

@@ -19,7 +19,7 @@ func TestFill(t *testing.T) {
 		notice := Posted{Title: "{人数} 人", Text: text}.Fill(func(name string) string { return values[name] })
 		require.Equal(t, want, notice.Text)
 		require.Equal(t, "5 人", notice.Title)
-		line, _ := NewEvent(NoticePosted, time.Time{}, SystemEngine, "", notice).Text()
+		line, _ := EventText(NewEvent(NoticePosted, time.Time{}, SystemEngine, "", notice))
 		if text[:8] == "{社区}" {
 			require.Empty(t, notice.Missing)
 			require.Equal(t, "发布公告《5 人》。", line)

@@ -38,18 +38,6 @@ type Placed struct {
 // Time returns the moment that stands for the day: its last second, so that a deadline within the day counts as missed.
 func (h Happened) Time() time.Time { return h.Day.End().Add(-time.Second) }
 
-// remark returns the log's clause about the day, or "" if h is nil.
-func (h *Happened) remark() string {
-	if h == nil {
-		return ""
-	}
-	text := "实际办理日期：" + WithoutWeekdays(h.Day.Long()) + "，事后登记"
-	if h.Reason != "" {
-		text += "（" + h.Reason + "）"
-	}
-	return "。" + text
-}
-
 // CorrectedDay is the correction of the earlier day that an answer has named. Was is zero if it has named none.
 type CorrectedDay struct {
 	Was        calendar.Date `json:"was"`

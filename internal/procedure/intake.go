@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/rules"
 )
 
 // Intake is the set of hooks that a procedure implements outside its workflow, such as validating its form and
@@ -130,83 +129,6 @@ type Intake struct {
 	Suppose func(Supposing) (Supposed, error)
 }
 
-// Filer is who applies, in which post, for which district.
-type Filer struct {
-	Actor    Actor
-	District string // unit code
-	// Rules are the district's rules for a new application, and the case's own for a correction; nil:
-	// the embedded packs.
-	Rules Rules
-	// For an application that is being supplemented (补正): its case, and when it was filed. Its own case does not
-	// count as a conflicting one, and its lead time counts from the filing day.
-	Case  string
-	Filed time.Time
-	Stage string // the stage at which the application is supplemented
-	// Applicant is who filed that case, if Actor is somebody else.
-	Applicant Actor
-	// Opened is when the case came to that stage; rounds that follow each other directly count as one. Zero: not known.
-	Opened time.Time
-	// Typed is set for an answer whose step happened on an earlier day: it is when the answer takes effect here.
-	Typed time.Time
-}
-
-// Check is the validation result of an application that is still being typed. Money is in fen (分).
-type Check struct {
-	OK       bool       `json:"ok"`
-	Findings []Finding  `json:"findings"`
-	Hits     []ListHit  `json:"hits"`
-	Plan     []PlanStep `json:"plan"`
-	Money    *Money     `json:"money,omitempty"`
-	// Proposed are suggested values for empty fields, by path: the reason that was found, the words of a title.
-	Proposed map[string]any `json:"proposed,omitempty"`
-	// Outdated are the fields whose stored value is of no use any more, because its time has passed. Unless the user
-	// has changed such a value, a form shows the proposed one in its place, or else an empty field.
-	Outdated []string `json:"outdated,omitempty" doc:"fields whose stored value lies too early by now"`
-	// Offered narrows the choices of a field that lists units. A form that names another unit is still accepted.
-	Offered map[string][]string `json:"offered,omitempty" doc:"the codes of the only units that are worth choosing, by field"`
-	// Next says what follows the task's main answer with these values, where they decide it. It counts only with OK.
-	Next string `json:"next,omitempty" doc:"the step that follows the main answer with these values, if they decide it; only with ok"`
-	// Given are the fields of a child case's form that its parent determines.
-	Given []GivenField `json:"given,omitempty"`
-	// Derived are values that the intake has computed for an answer's form, by field. They are stored with it; nil
-	// removes a field. A filing takes only those of Procedure.Computed and Procedure.Fixed.
-	Derived map[string]any `json:"-"`
-	// Refuses are the answers of the stage that the form contradicts although it is valid, each with its finding.
-	Refuses map[Answer]Finding `json:"-"`
-	// Persons are the identity numbers in the form of a definition.
-	Persons []PersonSeen `json:"-"`
-}
-
-// ListHit is an item of a list that a text matches, with the words that matched.
-type ListHit struct {
-	Item  ListItem `json:"item"`
-	Words []string `json:"words"`
-	Kind  string   `json:"kind" enum:"duty,assist,negative"`
-	Why   string   `json:"why,omitempty" doc:"the reason, in Chinese"`
-	Near  bool     `json:"near,omitempty" doc:"the item only resembles the text: it decides nothing, a person judges"`
-}
-
-// Money is what the department pays (费随事转), in fen.
-type Money struct {
-	PerCommunityFen int64 `json:"per_community_fen"`
-	TotalFen        int64 `json:"total_fen"`
-}
-
-// ListPreview is how a case will change the district's list, and the notice that will say so.
-type ListPreview struct {
-	Changes []ItemChange `json:"changes"`
-	Title   string       `json:"title" doc:"the title of the notice; empty when the case changes no list"`
-	Text    string       `json:"text"`
-}
-
-// ItemChange is what happened to one item between two versions of a list.
-type ItemChange struct {
-	Op  string    `json:"op" enum:"add,change,remove"`
-	No  string    `json:"no"`
-	Old *ListItem `json:"old,omitempty" doc:"the item as it was; absent when added"`
-	New *ListItem `json:"new,omitempty" doc:"the item as it is; absent when removed"`
-}
-
 // AlikeCase is all that is disclosed about another application for the same work. Those who may see that case
 // find the rest there.
 type AlikeCase struct {
@@ -216,64 +138,15 @@ type AlikeCase struct {
 	Visible  bool      `json:"visible" doc:"the caller may open it"`
 }
 
-// LoadLaw returns what every application is validated against: the rule pack of its procedure and the current
-// working calendar.
-func LoadLaw(ctx context.Context, c Calendars, r Rules, pack string) (rules.Pack, *calendar.Calendar, error) {
-	figures, err := r.Load(pack)
-	if err != nil {
-		return figures, nil, err
-	}
-	cal, err := c.Calendar(ctx, "")
-	return figures, cal, err
-}
-
-// File builds a Filing and pins the figures and local sources of the filer's rule pack in it, so that a change of law
-// never changes a running case.
-func (p Procedure) File(who Filer, facts any) (Filing, error) {
-	pack, err := who.Load(p.Pack)
-	if err != nil {
-		return Filing{}, err
-	}
-
-	raw, err := json.Marshal(facts)
-	if err != nil {
-		return Filing{}, err
-	}
-
-	return Filing{
-		Kind:       p.Kind,
-		Version:    p.Version,
-		District:   who.District,
-		Initiator:  who.Actor,
-		Pack:       pack.ID,
-		PackDigest: pack.Digest(),
-		Figures:    pack.Values(),
-		Sources:    pack.Local,
-		Facts:      raw,
-	}, nil
-}
-
-// Period returns the length of a stage's time limit (span), from p.Figures or else from the embedded rule pack. known
-// is false if the pack has no such figure, or the length depends on the case.
-func (p Procedure) Period(span Span) (period calendar.Period, known bool) {
-	n, applied := p.Figures[span.Figure]
-	if !applied && p.Pack != "" {
-		pack, _ := rules.Load(p.Pack) // one that cannot be read has no figures
-		n = pack.Figures[span.Figure].Value
-	}
-	return calendar.Period{N: int(n), Unit: span.Unit}, n > 0
-}
-
-// PreviewList returns a ListPreview with the notice of a new list version and no Changes. why is the reason, more an
-// optional last line.
-func PreviewList(why, more string) ListPreview {
-	view := ListPreview{
-		Changes: []ItemChange{},
-		Title:   "社区工作清单变更公告",
-		Text:    "清单新版自公布之日起施行。" + why + "。",
-	}
-	if more != "" {
-		view.Text += "\n" + more
-	}
-	return view
+// NoticeInputs holds the inputs of a notice that are not in the filing.
+type NoticeInputs struct {
+	Now      time.Time
+	Calendar *calendar.Calendar
+	Roll     *RollHead     // the newest roll; nil: there is none
+	Frozen   calendar.Date // the day on which the roll was frozen
+	Days     VotingDays    // the days of voting; zero: the organiser has chosen none
+	Tally    string        // the result of a vote that was counted
+	Counted  Counted       // the result of an election or a recall
+	Signed   string        // who has signed the last notice of the case; empty: it has none
+	Figures  map[string]int64
 }

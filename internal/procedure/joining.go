@@ -36,20 +36,6 @@ const (
 	JoinReleased  JoinChange = "released" // the lead case was revised, or has ended without being completed
 )
 
-func describeJoin(e Event, p Joined) string {
-	switch {
-	case p.Case != "" && p.Undone:
-		return p.Case + " 不再与本件一并办理。"
-	case p.Case != "":
-		return p.Case + " 并入本件，答复将同时告知该办件的反映人。"
-	case p.Why != "":
-		return p.Why + "，本件恢复单独办理。"
-	case p.Undone:
-		return actorPrefix(e) + "撤销并案，本件恢复单独办理。"
-	}
-	return "本件并入 " + p.Into + "，一并办理。"
-}
-
 // Revises reports whether the stage has an answer that revises the form (更正). Its other answers come
 // without the form.
 func (s Stage) Revises() bool {

@@ -3,6 +3,8 @@ package procedure
 import (
 	"regexp"
 	"strings"
+
+	"gongzhi/calendar"
 )
 
 // IssuedLetter is the payload of LetterIssued. It is an official letter, such as a written decision (决定书), that a
@@ -68,10 +70,11 @@ func (l IssuedLetter) Salutation() string {
 	return to + "："
 }
 
-func describeLetter(_ Event, p IssuedLetter) string {
-	text := "出具《" + p.Title + "》"
-	if len(p.Private) > 0 {
-		text += "，其中含保密字段，仅有权查看的人员可打开"
+// FormatLongDay converts an ISO date to its long Chinese form. It returns any other text unchanged.
+func FormatLongDay(day string) string {
+	d, err := calendar.ParseDate(day)
+	if err != nil {
+		return day
 	}
-	return text + "。"
+	return d.Long()
 }

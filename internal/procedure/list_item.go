@@ -2,7 +2,7 @@ package procedure
 
 // WithAdmissionOf returns the item with the case, the days, the conditions and the communities of the item that it
 // replaces. An admission has decided these, and a revision of the list does not ask for them.
-func (item ListItem) WithAdmissionOf(old ListItem) ListItem {
+func WithAdmissionOf(item ListItem, old ListItem) ListItem {
 	item.Case = old.Case
 	item.Start = old.Start
 	item.ValidUntil = old.ValidUntil

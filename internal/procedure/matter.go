@@ -100,7 +100,7 @@ func (s MatterSource) Field(title, field string) MatterFact {
 	value, schema := s.values[field], s.fields[field]
 	rows, isList := value.([]any)
 	switch {
-	case pruneEmpty(value) == nil:
+	case PruneEmpty(value) == nil:
 		return MatterFact{}
 	case isList:
 		return s.describeList(fact, rows)
@@ -120,7 +120,7 @@ func (s MatterSource) describeList(fact MatterFact, rows []any) MatterFact {
 	item := s.fields[field].item()
 	var names []string
 	for i, row := range rows[:min(named, len(rows))] {
-		if asObject(row) == nil {
+		if AsObject(row) == nil {
 			names = append(names, s.writer.text(item, field, row))
 			continue
 		}

@@ -1,9 +1,6 @@
 package procedure
 
-import (
-	"encoding/json"
-	"fmt"
-)
+import "encoding/json"
 
 // Migrating is the argument of ActMigrate, which moves a running case to a newer version of its definition. It carries
 // the text of that version, so that replay needs no database.
@@ -47,26 +44,6 @@ type RenewedTask struct {
 	Segment string   `json:"segment"`
 	Options []Option `json:"options,omitempty"` // empty for an added signer's task, whose options do not change
 	Returns []string `json:"returns"`
-}
-
-func describeMigration(e Event, p Migrated) string {
-	text := fmt.Sprintf("%s将本件由第 %d 版改按第 %d 版办理", actorPrefix(e), p.From, p.To)
-	if p.Confirmed != "" {
-		text += "，" + p.Confirmed + " 复核"
-	}
-
-	text += "。"
-	if s := p.Standard; s != nil {
-		text += "经" + s.Approver.Title() + "确认，" + s.Describe()
-		for _, arrear := range s.Arrears {
-			text += FullStop(arrear.Describe())
-		}
-	}
-
-	for _, note := range p.Notes {
-		text += FullStop(note)
-	}
-	return text
 }
 
 // CaseVersion returns the version of a definition that a case has after these events; filed is the one it started with.

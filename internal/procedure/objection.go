@@ -1,13 +1,8 @@
 package procedure
 
 import (
-	"fmt"
 	"slices"
-	"strconv"
-	"strings"
 	"time"
-
-	"gongzhi/internal/slicex"
 )
 
 // Objections to a notice on display (公示异议). The record has their numbers and results. Who objected, and what was
@@ -98,18 +93,6 @@ func (o Objections) checkReply(c Command) *Error {
 		return Errorf(Conflict, "objection.answered", "所选异议已答复或不存在，请刷新后查看。")
 	}
 	return nil
-}
-
-func describeObjection(e Event, p Objected) string {
-	if e.Actor.Role == Resident {
-		return fmt.Sprintf("收到网上提出的公示异议（第 %d 条）。", p.No)
-	}
-	return fmt.Sprintf("%s登记了对公示的异议（第 %d 条）。", actorPrefix(e), p.No)
-}
-
-func describeReply(e Event, p Replied) string {
-	return actorPrefix(e) + "答复第 " + strings.Join(slicex.Map(p.Nos, strconv.Itoa), "、") + " 条异议：" + p.Result() +
-		"。"
 }
 
 // Result returns in Chinese whether the objections were upheld.

@@ -1,10 +1,8 @@
 package procedure
 
 import (
-	"bytes"
 	"encoding/json"
 	"maps"
-	"reflect"
 	"slices"
 	"strconv"
 
@@ -13,102 +11,37 @@ import (
 
 // Patch is the difference between two JSON objects, such as a form before and after a correction. Absent, false, zero
 // and empty values count as equal.
-type Patch struct{ before, after any }
+type Patch struct{ Before, After any }
 
 // NewPatch returns the patch that turns before into after.
 func NewPatch(before, after json.RawMessage) Patch {
 	return Patch{DecodeTree(before), DecodeTree(after)}
 }
 
-// DecodeTree decodes raw with numbers as json.Number. It returns nil if raw is empty or invalid.
-func DecodeTree(raw json.RawMessage) (tree any) {
-	d := json.NewDecoder(bytes.NewReader(raw))
-	d.UseNumber()
-	_ = d.Decode(&tree) // it is stored JSON, or absent
-	return tree
-}
-
-func encodeTree(tree any) json.RawMessage {
-	raw, _ := json.Marshal(tree) // it was read as JSON
-	return raw
-}
-
-// isSameTree reports whether two values are equal after pruneEmpty. It prunes only the parts that differ, because every
-// read of a corrected case compares all versions of its form.
-func isSameTree(a, b any) bool {
-	switch one := a.(type) {
-	case map[string]any:
-		if other, isObject := b.(map[string]any); isObject {
-			return isSameObject(one, other)
-		}
-	case []any:
-		if other, isList := b.([]any); isList {
-			return slices.EqualFunc(one, other, isSameTree)
-		}
-	default:
-		if a == b {
-			return true
-		}
-	}
-	return reflect.DeepEqual(pruneEmpty(a), pruneEmpty(b))
-}
-
-//workflowcheck:ignore the order does not change the result
-func isSameObject(one, other map[string]any) bool {
-	for name, value := range one {
-		if !isSameTree(value, other[name]) {
-			return false
-		}
-	}
-	for name, value := range other {
-		if _, isShared := one[name]; !isShared && pruneEmpty(value) != nil {
-			return false
-		}
-	}
-	return true
-}
-
-// IsSameJSON reports whether two JSON values are equal, if absent, false, zero and empty values count as equal.
-func IsSameJSON(a, b json.RawMessage) bool { return isSameTree(DecodeTree(a), DecodeTree(b)) }
-
 // Members returns the names of the top-level members that differ, sorted.
-func (p Patch) Members() []string { return changedMembers(asObject(p.before), asObject(p.after)) }
-
-func asObject(tree any) map[string]any {
-	object, _ := tree.(map[string]any)
-	return object
-}
-
-//workflowcheck:ignore the names are sorted
-func changedMembers(before, after map[string]any) []string {
-	names := slices.AppendSeq(slices.Collect(maps.Keys(before)), maps.Keys(after))
-	slices.Sort(names)
-	return slices.DeleteFunc(slices.Compact(names), func(name string) bool {
-		return isSameTree(before[name], after[name])
-	})
-}
+func (p Patch) Members() []string { return ChangedMembers(AsObject(p.Before), AsObject(p.After)) }
 
 // Merge applies the patch to another version of the object. A value is kept if it differs from the old value that the
 // patch expects there.
 func (p Patch) Merge(version json.RawMessage) json.RawMessage {
-	return encodeTree(mergeTrees(DecodeTree(version), p.before, p.after, false))
+	return EncodeTree(mergeTrees(DecodeTree(version), p.Before, p.After, false))
 }
 
 // Overwrite applies the patch to another version of the object, whatever values that has.
 func (p Patch) Overwrite(version json.RawMessage) json.RawMessage {
-	return encodeTree(mergeTrees(DecodeTree(version), p.before, p.after, true))
+	return EncodeTree(mergeTrees(DecodeTree(version), p.Before, p.After, true))
 }
 
 // mergeTrees applies the change from before to after to version, as a three-way merge. In a conflict after wins if
 // force is set, and otherwise version wins. It changes none of its arguments.
 func mergeTrees(version, before, after any, force bool) any {
 	switch {
-	case isSameTree(before, after), isSameTree(version, after):
+	case IsSameTree(before, after), IsSameTree(version, after):
 		return version
-	case isSameTree(version, before):
+	case IsSameTree(version, before):
 		return after
-	case asObject(version) != nil && asObject(after) != nil:
-		return mergeObjects(asObject(version), asObject(before), asObject(after), force)
+	case AsObject(version) != nil && AsObject(after) != nil:
+		return mergeObjects(AsObject(version), AsObject(before), AsObject(after), force)
 	case force:
 		return after
 	}
@@ -122,7 +55,7 @@ func mergeTrees(version, before, after any, force bool) any {
 
 	merged := slices.Clone(rows)
 	for i := range was {
-		if at := findRow(rows, was, i); at >= 0 && !isSameTree(was[i], is[i]) {
+		if at := findRow(rows, was, i); at >= 0 && !IsSameTree(was[i], is[i]) {
 			merged[at] = mergeTrees(rows[at], was[i], is[i], false)
 		}
 	}
@@ -132,7 +65,7 @@ func mergeTrees(version, before, after any, force bool) any {
 
 func mergeObjects(version, before, after map[string]any, force bool) map[string]any {
 	merged := maps.Clone(version)
-	for _, name := range changedMembers(before, after) {
+	for _, name := range ChangedMembers(before, after) {
 		merged[name] = mergeTrees(version[name], before[name], after[name], force)
 		if merged[name] == nil {
 			delete(merged, name)
@@ -141,19 +74,25 @@ func mergeObjects(version, before, after map[string]any, force bool) map[string]
 	return merged
 }
 
+// The members of a row that say for which unit and period it is.
+const (
+	UnitKey   = "unit"
+	PeriodKey = "period"
+)
+
 // rowKeys are the members that tell the rows of a list apart.
-var rowKeys = []string{"name", UnitColumn, PeriodColumn}
+var rowKeys = []string{"name", UnitKey, PeriodKey}
 
 // findRow returns the index in rows of the row that is others[i] in another version of the list, or -1.
 func findRow(rows, others []any, i int) int {
-	wanted := asObject(others[i])
+	wanted := AsObject(others[i])
 	hasKey := slices.ContainsFunc(rowKeys, func(key string) bool { return wanted[key] != nil })
 	isSame := func(row any) bool {
 		if !hasKey {
-			return isSameTree(row, others[i])
+			return IsSameTree(row, others[i])
 		}
 		return !slices.ContainsFunc(rowKeys, func(key string) bool {
-			return !isSameTree(asObject(row)[key], wanted[key])
+			return !IsSameTree(AsObject(row)[key], wanted[key])
 		})
 	}
 	if i < len(rows) && (isSame(rows[i]) || (wanted != nil && !hasKey && len(rows) == len(others))) {
@@ -165,8 +104,8 @@ func findRow(rows, others []any, i int) int {
 // Edit is one changed value of a Patch. A list that gains or loses rows is one value.
 type Edit struct {
 	Path          []string // names of members, and numbers of rows from 0
-	before, after any
-	whole         any // the object before the patch
+	Before, After any
+	Whole         any // the object before the patch
 }
 
 // Field returns the name of the top-level member that holds the value.
@@ -179,7 +118,7 @@ func (e Edit) Days() (was, is calendar.Date) {
 		day, _ := calendar.ParseDate(text)
 		return day
 	}
-	return parse(e.before), parse(e.after)
+	return parse(e.Before), parse(e.After)
 }
 
 // Edits returns the changed values.
@@ -190,29 +129,29 @@ func (p Patch) Edits() []Edit {
 		was, _ := before.([]any)
 		is, _ := after.([]any)
 		switch {
-		case isSameTree(before, after):
-		case asObject(before) != nil || asObject(after) != nil:
-			for _, name := range changedMembers(asObject(before), asObject(after)) {
-				walk(append(slices.Clip(path), name), asObject(before)[name], asObject(after)[name])
+		case IsSameTree(before, after):
+		case AsObject(before) != nil || AsObject(after) != nil:
+			for _, name := range ChangedMembers(AsObject(before), AsObject(after)) {
+				walk(append(slices.Clip(path), name), AsObject(before)[name], AsObject(after)[name])
 			}
 		case len(was) > 0 && len(was) == len(is):
 			for i := range was {
 				walk(append(slices.Clip(path), strconv.Itoa(i)), was[i], is[i])
 			}
 		default:
-			edits = append(edits, Edit{Path: path, before: before, after: after, whole: p.before})
+			edits = append(edits, Edit{Path: path, Before: before, After: after, Whole: p.Before})
 		}
 	}
 
-	walk(nil, asObject(p.before), asObject(p.after))
+	walk(nil, AsObject(p.Before), AsObject(p.After))
 	return edits
 }
 
 // AppliesTo reports whether another version of the object has the value that the edit replaces.
 func (e Edit) AppliesTo(version json.RawMessage) bool {
-	value := asObject(DecodeTree(version))[e.Field()]
-	before := asObject(e.whole)[e.Field()]
-	return !isSameTree(value, mergeTrees(value, before, withValue(before, e.Path[1:], e.after), false))
+	value := AsObject(DecodeTree(version))[e.Field()]
+	before := AsObject(e.Whole)[e.Field()]
+	return !IsSameTree(value, mergeTrees(value, before, withValue(before, e.Path[1:], e.After), false))
 }
 
 // withValue returns a copy of tree with value at path.
@@ -227,7 +166,7 @@ func withValue(tree any, path []string, value any) any {
 		return rows
 	}
 	object := map[string]any{}
-	maps.Copy(object, asObject(tree))
+	maps.Copy(object, AsObject(tree))
 	object[path[0]] = withValue(object[path[0]], path[1:], value)
 	return object
 }

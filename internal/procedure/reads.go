@@ -168,3 +168,12 @@ type Filed struct {
 	Form      json.RawMessage // its current form
 	Followers int             // how many cases follow it (Filing.Follows)
 }
+
+// ListHit is an item of a list that a text matches, with the words that matched.
+type ListHit struct {
+	Item  ListItem `json:"item"`
+	Words []string `json:"words"`
+	Kind  string   `json:"kind" enum:"duty,assist,negative"`
+	Why   string   `json:"why,omitempty" doc:"the reason, in Chinese"`
+	Near  bool     `json:"near,omitempty" doc:"the item only resembles the text: it decides nothing, a person judges"`
+}

@@ -14,7 +14,7 @@ func TestANameHasOnePairOfBrackets(t *testing.T) {
 		"吴敏（副主任，新华社区）":       {Name: "吴敏（副主任）", Post: "副主任"},
 		"吴敏（新华社区，副主任，赵某 代拟）": {Name: "吴敏（新华社区）", Post: "副主任", Preparer: "zhao", PreparerName: "赵某"},
 	} {
-		text, _ := NewEvent(TaskAnswered, time.Time{}, by, "", Answered{Holder: Holder{UnitName: "新华社区"}}).Text()
+		text, _ := EventText(NewEvent(TaskAnswered, time.Time{}, by, "", Answered{Holder: Holder{UnitName: "新华社区"}}))
 		require.Contains(t, text, want+"办理")
 	}
 	require.Equal(t, "吴敏（社区主任，新华社区）", Holder{User: "wu", UserName: "吴敏（社区主任）", UnitName: "新华社区"}.Title())

@@ -16,13 +16,13 @@ const candidateNames = "people.name"
 
 // Respellings returns the right spelling of each candidate's name that the patch corrects, by the wrong one. If both
 // names are in the form before and after, they are two people, and one has taken the other's place.
-func (p Patch) Respellings() map[string]string {
+func Respellings(p Patch) map[string]string {
 	names := map[string]string{}
 	for _, e := range p.Edits() {
-		was, _ := e.before.(string)
-		is, _ := e.after.(string)
+		was, _ := e.Before.(string)
+		is, _ := e.After.(string)
 		if schemaPath(e.Path) == candidateNames && was != "" && is != "" &&
-			!(hasText(p.before, is) && hasText(p.after, was)) {
+			!(hasText(p.Before, is) && hasText(p.After, was)) {
 			names[was] = is
 		}
 	}
@@ -30,12 +30,12 @@ func (p Patch) Respellings() map[string]string {
 }
 
 // RespellCandidates returns a JSON value, such as the count of a ballot, with the Respellings applied to its texts.
-func (p Patch) RespellCandidates(value json.RawMessage) json.RawMessage {
-	names := p.Respellings()
+func RespellCandidates(p Patch, value json.RawMessage) json.RawMessage {
+	names := Respellings(p)
 	if len(names) == 0 || len(value) == 0 {
 		return value
 	}
-	return encodeTree(mapTexts(DecodeTree(value), func(text string) string {
+	return EncodeTree(mapTexts(DecodeTree(value), func(text string) string {
 		name, _, _ := strings.Cut(text, "（") // a namesake has a number after the name
 		for _, wrong := range []string{text, name} {
 			if right, found := names[wrong]; found {

@@ -79,7 +79,7 @@ func restateForms(forms, counts []*Event, correction Event) {
 	}
 	patch := NewPatch(forms[len(forms)-1].Fields, correction.Fields)
 	for _, e := range counts {
-		e.Fields = patch.RespellCandidates(e.Fields)
+		e.Fields = RespellCandidates(patch, e.Fields)
 	}
 	for _, e := range forms {
 		if e.Seq >= p.Since {
@@ -125,7 +125,7 @@ func (e Event) WithNoticeFacts(facts json.RawMessage) Event {
 	var r NoticeRecord
 	_ = json.Unmarshal(e.Fields, &r) // a notice of an earlier release has no record
 	r.Facts = facts
-	e.Fields = encodeTree(r)
+	e.Fields = EncodeTree(r)
 	return e
 }
 

@@ -2,11 +2,13 @@ package procedure
 
 import (
 	"cmp"
+	"context"
 	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
 
+	"gongzhi/calendar"
 	"gongzhi/rules"
 )
 
@@ -163,4 +165,26 @@ func withFigures(layout json.RawMessage, pack rules.Pack) (json.RawMessage, erro
 	}
 	hints["figures"] = named.Figures
 	return json.Marshal(hints)
+}
+
+// LoadLaw returns what every application is validated against: the rule pack of its procedure and the current
+// working calendar.
+func LoadLaw(ctx context.Context, c Calendars, r Rules, pack string) (rules.Pack, *calendar.Calendar, error) {
+	figures, err := r.Load(pack)
+	if err != nil {
+		return figures, nil, err
+	}
+	cal, err := c.Calendar(ctx, "")
+	return figures, cal, err
+}
+
+// Period returns the length of a stage's time limit (span), from p.Figures or else from the embedded rule pack. known
+// is false if the pack has no such figure, or the length depends on the case.
+func (p Procedure) Period(span Span) (period calendar.Period, known bool) {
+	n, applied := p.Figures[span.Figure]
+	if !applied && p.Pack != "" {
+		pack, _ := rules.Load(p.Pack) // one that cannot be read has no figures
+		n = pack.Figures[span.Figure].Value
+	}
+	return calendar.Period{N: int(n), Unit: span.Unit}, n > 0
 }

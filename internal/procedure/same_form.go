@@ -11,7 +11,7 @@ func (p Procedure) ChangedFields(before, after json.RawMessage) []string {
 	form := formField{Properties: p.schema().Properties}
 	was := form.standardize(DecodeTree(before))
 	is := form.standardize(DecodeTree(after))
-	return changedMembers(asObject(was), asObject(is))
+	return ChangedMembers(AsObject(was), AsObject(is))
 }
 
 // SaysTheSame reports whether two values of a field mean the same. Beyond IsSameJSON, the order of a set does not
@@ -19,7 +19,7 @@ func (p Procedure) ChangedFields(before, after json.RawMessage) []string {
 // value, whatever the default.
 func (p Procedure) SaysTheSame(field string, a, b json.RawMessage) bool {
 	f := p.schema().Properties[field]
-	return isSameTree(f.standardize(DecodeTree(a)), f.standardize(DecodeTree(b)))
+	return IsSameTree(f.standardize(DecodeTree(a)), f.standardize(DecodeTree(b)))
 }
 
 // WithTicksStated returns a stored form with true in each omitted field whose absence means true. A Patch would take
@@ -52,7 +52,7 @@ func (f formField) standardize(value any) any {
 			v[i] = f.item().standardize(item)
 		}
 		if f.UniqueItems {
-			slices.SortFunc(v, func(a, b any) int { return bytes.Compare(encodeTree(a), encodeTree(b)) })
+			slices.SortFunc(v, func(a, b any) int { return bytes.Compare(EncodeTree(a), EncodeTree(b)) })
 		}
 	}
 	return value

@@ -37,12 +37,6 @@ const (
 	ToneDone   Tone = "done"
 )
 
-// The warning levels of a task, called cards.
-const (
-	CardYellow = "yellow" // the deadline is near (黄牌)
-	CardRed    = "red"    // the deadline has passed (红牌)
-)
-
 // Situation is the current status of a case, as input to Say.
 type Situation struct {
 	Now       time.Time
@@ -60,14 +54,7 @@ type Situation struct {
 	Stopped string
 }
 
-// Suspension records that an operator has suspended a case (挂起), and why.
-type Suspension struct {
-	By    string    `json:"by" doc:"the operator who suspended the case, as text for display"`
-	Since time.Time `json:"since" doc:"the time at which the case was suspended (挂起)"`
-	Why   string    `json:"why" doc:"the reason that the operator gave"`
-}
-
-func (s *Suspension) describe(now time.Time) Sentence {
+func describeSuspension(s *Suspension, now time.Time) Sentence {
 	w := sentenceBuilder{}.addPlain("已挂起：").addStrong(s.By).
 		addPlain(" 自" + formatDay(s.Since, now) + "起暂停办理，解除后方可办理")
 	if s.Why != "" {
@@ -99,10 +86,6 @@ type Pending struct {
 	Suspended   *Suspension // set if the whole case is suspended
 }
 
-// Applicant is the event log's placeholder for the unit that filed the case, where a clock waits for it. Readers are
-// shown the unit's name.
-const Applicant = "申请单位"
-
 // Standing is a paused clock.
 type Standing struct {
 	Who   string // whom the case waits for
@@ -122,7 +105,7 @@ func (s Situation) Say() Sentence {
 	case s.Stopped != "":
 		return s.describeStopped()
 	case s.Suspended != nil:
-		return s.Suspended.describe(s.Now)
+		return describeSuspension(s.Suspended, s.Now)
 	case s.AtOnce:
 		return s.describeInForce()
 	case s.Pause != nil:
@@ -151,38 +134,6 @@ func (p Pending) Say(now time.Time) Sentence {
 // isLate reports whether the holder is late. A blocked task is late only if it already has a red card.
 func (p Pending) isLate() bool {
 	return p.Card == CardRed || (p.Left != nil && p.Left.Late && !p.Blocked)
-}
-
-var endings = map[CaseState]string{
-	Completed: "已办结", Rejected: "未通过", Refused: "不予受理", Withdrawn: "已撤销", Cancelled: "批准后撤销",
-	Revoked: "撤销批准", Lapsed: "已失效", Terminated: "已终止",
-}
-
-// Ending returns the label of a final state: 已办结. It is empty while the case is open.
-func (s CaseState) Ending() string { return endings[s] }
-
-// Ending returns the procedure's own label of a final state (申请单位终止), or else the default one.
-func (p Procedure) Ending(s CaseState) string { return cmp.Or(p.Ends[s], endings[s]) }
-
-// StateName returns the Chinese label of a case's state, as programs read it.
-func (p Procedure) StateName(s CaseState) string {
-	switch {
-	case p.AtOnce && (s.Open() || s == Completed): // what is open is that others take note
-		return "已生效"
-	case s == Running:
-		return "办理中"
-	case s == Executing:
-		return cmp.Or(p.ExecutionName, "执行中")
-	}
-	return cmp.Or(p.ExportedEnds[s], p.Ending(s))
-}
-
-// EndName returns what pages show in place of StateName. It is empty if they show the same.
-func (p Procedure) EndName(s CaseState) string {
-	if p.ExportedEnds[s] == "" {
-		return ""
-	}
-	return p.Ending(s)
 }
 
 // describeEnded returns the status of an ended case: the label of its final state, the day on which it ended, its
@@ -308,7 +259,7 @@ func (s Situation) describeOpenTasks() Sentence {
 		w, tone = d.describe(w), ToneRed
 	}
 	w = w.addPlain(describeOtherTasks(first, rest))
-	if i := slices.IndexFunc(s.Waits, Waiting.namesParty); i >= 0 {
+	if i := slices.IndexFunc(s.Waits, namesParty); i >= 0 {
 		w = w.addPlain("；同时等待 ").addWait(s.Waits[i], s.Now)
 	}
 
@@ -389,12 +340,12 @@ func (s Situation) describeDue(w sentenceBuilder, first Pending, all []Pending) 
 }
 
 // namesParty reports whether the wait is for somebody, and not for time alone.
-func (x Waiting) namesParty() bool { return x.AwaitedParty != "" && x.AwaitedParty != Time }
+func namesParty(x Waiting) bool { return x.AwaitedParty != "" && x.AwaitedParty != Time }
 
 // addWait appends for whom or what x waits and, if x.Until is set, the day on which the awaited thing begins, or its
 // end and the days left.
 func (w sentenceBuilder) addWait(x Waiting, now time.Time) sentenceBuilder {
-	if x.namesParty() {
+	if namesParty(x) {
 		w = w.addStrong(x.AwaitedParty).addPlain(" " + WaitSubject(x.For))
 	} else {
 		w = w.addStrong(waitLabel(x.For))
@@ -412,7 +363,7 @@ func (w sentenceBuilder) addWait(x Waiting, now time.Time) sentenceBuilder {
 	if hour == "00:00" {
 		hour = "24:00"
 	}
-	if x.namesParty() {
+	if namesParty(x) {
 		w = w.addPlain("，").addStrong(last.Seen(now) + hour).addPlain(" 截止")
 	} else {
 		w = w.addPlain("，至 ").addStrong(last.Seen(now))
@@ -501,7 +452,7 @@ func (p Pending) holderName() string {
 	if p.Post == "" {
 		return p.Holder.Title()
 	}
-	return withRemark(p.Holder.Title(), p.Post)
+	return WithRemark(p.Holder.Title(), p.Post)
 }
 
 // withoutRepeatedUnits returns the tasks without those that would name a unit again, because it has

@@ -56,7 +56,3 @@ func (d Snapshot) checkSetAside() *Error {
 	}
 	return nil
 }
-
-func describeSetAside(e Event, p Overruled) string {
-	return actorPrefix(e) + "撤销拒绝，回执 " + p.Receipt + " 不再有效。"
-}

@@ -141,3 +141,10 @@ func (d Snapshot) findTask(task string) *TaskSnapshot {
 func (d Snapshot) openSignerTasksOf(t TaskSnapshot) []TaskSnapshot {
 	return slices.DeleteFunc(slices.Clone(d.Tasks), func(o TaskSnapshot) bool { return o.Parent != t.Task || !o.Live })
 }
+
+// Suspension records that an operator has suspended a case (挂起), and why.
+type Suspension struct {
+	By    string    `json:"by" doc:"the operator who suspended the case, as text for display"`
+	Since time.Time `json:"since" doc:"the time at which the case was suspended (挂起)"`
+	Why   string    `json:"why" doc:"the reason that the operator gave"`
+}

@@ -413,3 +413,7 @@ func (s Stage) Option(a Answer) (Option, bool) {
 func (s Stage) HasLegalDay(task Basis) bool {
 	return cmp.Or(s.DayTag, task.Tag, s.Basis.Tag) != rules.Default
 }
+
+// Precondition is something that must exist before an answer can be given. The feature that owns it checks it, as
+// ballot.CheckPrecondition does.
+type Precondition string

@@ -19,10 +19,6 @@ const VotingClock = "voting"
 // SecondEntryStage is the stage in which a second person enters the paper ballots that were entered once.
 const SecondEntryStage = "second-entry"
 
-// Precondition is something that must exist before an answer can be given. The feature that owns it checks it, as
-// ballot.CheckPrecondition does.
-type Precondition string
-
 // The preconditions of a vote.
 const (
 	OnRoll Precondition = "roll" // the list of eligible voters, called the roll (清册)
@@ -110,16 +106,3 @@ func ExtendedDeadline(cal *calendar.Calendar, closes time.Time, days int) (calen
 // LastMoment returns the last instant within a window. A window closes at 24:00 of its last day, which is
 // 00:00 of the next.
 func LastMoment(closes time.Time) time.Time { return closes.Add(-time.Microsecond) }
-
-// NoticeInputs holds the inputs of a notice that are not in the filing.
-type NoticeInputs struct {
-	Now      time.Time
-	Calendar *calendar.Calendar
-	Roll     *RollHead     // the newest roll; nil: there is none
-	Frozen   calendar.Date // the day on which the roll was frozen
-	Days     VotingDays    // the days of voting; zero: the organiser has chosen none
-	Tally    string        // the result of a vote that was counted
-	Counted  Counted       // the result of an election or a recall
-	Signed   string        // who has signed the last notice of the case; empty: it has none
-	Figures  map[string]int64
-}

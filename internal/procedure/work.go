@@ -5,7 +5,6 @@ import (
 	"regexp"
 	"strings"
 
-	"gongzhi/calendar"
 	"gongzhi/internal/procedure/blocks"
 )
 
@@ -55,15 +54,6 @@ func (w Work) Describe() blocks.Body {
 	}
 	return blocks.Join(blocks.Pair("社区工作内容", w.Content), conditions,
 		blocks.Pair("涉及社区", joinCommunities(w.Communities)), blocks.Pair("时间", period))
-}
-
-// FormatLongDay converts an ISO date to its long Chinese form. It returns any other text unchanged.
-func FormatLongDay(day string) string {
-	d, err := calendar.ParseDate(day)
-	if err != nil {
-		return day
-	}
-	return d.Long()
 }
 
 // withStreet matches the name of a community that begins with that of its street, as the name of a namesake does.

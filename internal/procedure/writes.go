@@ -226,43 +226,5 @@ func (f formField) isSameValue(was, sent json.RawMessage) bool {
 // decodeForComparison decodes JSON with normalised texts. Absent, null, false, zero and empty values become
 // nil, at any depth.
 func decodeForComparison(raw json.RawMessage) any {
-	return pruneEmpty(DecodeTree(raw))
-}
-
-// pruneEmpty returns decoded JSON with normalised texts, and nil for false, zero and empty values. Objects lose
-// their nil members.
-func pruneEmpty(v any) any {
-	switch v := v.(type) {
-	case map[string]any:
-		kept := map[string]any{}
-		//workflowcheck:ignore it fills a map
-		for name, inner := range v {
-			if inner = pruneEmpty(inner); inner != nil {
-				kept[name] = inner
-			}
-		}
-		if len(kept) == 0 {
-			return nil
-		}
-		return kept
-	case []any:
-		if len(v) == 0 {
-			return nil
-		}
-		items := make([]any, len(v))
-		for i, inner := range v {
-			items[i] = pruneEmpty(inner)
-		}
-		return items
-	case string:
-		// a stored text may have marks that are removed from it when it is sent back
-		if text := NormalizeText(v); text != "" {
-			return text
-		}
-		return nil
-	}
-	if v == false || v == json.Number("0") {
-		return nil
-	}
-	return v
+	return PruneEmpty(DecodeTree(raw))
 }

@@ -113,7 +113,7 @@ func (t Tree) Sentence(e procedure.Event) (text, icon string) {
 			e.Data = procedure.NewEvent(e.Type, e.At, e.Actor, e.Command, a).Data
 		}
 	}
-	return e.Text()
+	return procedure.EventText(e)
 }
 
 // CorrectedName returns the unit's name at time at if recorded is a name that it had given up by then, and

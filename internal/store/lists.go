@@ -185,7 +185,7 @@ func applyChange(items []procedure.ListItem, c procedure.ListChange) []procedure
 	case c.Op == "remove":
 		return items
 	case i >= 0 && c.KeepsAdmission:
-		items[i] = c.Item.WithAdmissionOf(items[i])
+		items[i] = procedure.WithAdmissionOf(c.Item, items[i])
 		return items
 	case i >= 0:
 		items[i] = c.Item

@@ -103,7 +103,7 @@ func TestNoMoney_NoVersionCallsTheWorkUnpaid(t *testing.T) {
 			})
 
 			for _, e := range c.Events {
-				text, _ := e.Text()
+				text, _ := procedure.EventText(e)
 				require.NotRegexp(t, "拨付|经费到位", text)
 			}
 			for _, task := range tasksOf(c, admission.Funding) {

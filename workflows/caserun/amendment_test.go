@@ -101,7 +101,7 @@ func TestAmendment_OnlyItsDeciderOpensItWithinItsWindow(t *testing.T) {
 
 	require.Equal(t, "a1 move1 c1 d1", c.Path())
 	require.Zero(t, c.Count(procedure.NoticePosted), "an abandoned amendment has no consequences")
-	text, _ := c.Of(procedure.AmendmentOpened)[0].Text()
+	text, _ := procedure.EventText(c.Of(procedure.AmendmentOpened)[0])
 	require.Equal(t, mover.Name+" 提出「变更日期」。", text)
 }
 

@@ -270,7 +270,7 @@ func Diary(events []procedure.Event) []procedure.DiaryLine {
 			continue
 		}
 
-		text, _ := e.Text()
+		text, _ := procedure.EventText(e)
 		if e.Type == procedure.NoticePosted {
 			text += "「" + decodePayload[procedure.Posted](d, e).Text + "」"
 		}

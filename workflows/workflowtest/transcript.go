@@ -72,7 +72,7 @@ func transcriptLine(e procedure.Event) string {
 		return "办结 " + Payload[procedure.Closed](e).Outcome.Result
 	case procedure.ChildOpened, procedure.ChildRefused, procedure.ChildEnded, procedure.AmendmentOpened,
 		procedure.CaseStopped:
-		text, _ := e.Text()
+		text, _ := procedure.EventText(e)
 		return text
 	case procedure.StageEntered, procedure.ClockStopped, procedure.WaitOpened, procedure.WaitClosed:
 		return ""

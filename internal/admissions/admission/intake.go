@@ -150,7 +150,14 @@ func (i intake) loadContext(ctx context.Context, form Form, who procedure.Filer,
 		return isOwn
 	})
 	c.Items, c.NoList = list.ItemsOn(c.Today), !list.IsImported
-	if c.Uncovered, err = list.UnboundCommunities(ctx, i, c.Today, form.Text(), form.Communities); err != nil {
+	if c.Uncovered, err = procedure.UnboundCommunities(
+		ctx,
+		list,
+		i,
+		c.Today,
+		form.Text(),
+		form.Communities,
+	); err != nil {
 		return c, err
 	}
 	if c.Rejected, err = i.findRejected(ctx, form, who); err != nil {

@@ -142,7 +142,7 @@ func (i intake) loadItems(
 	if !list.IsImported || err != nil {
 		return nil, nil, err
 	}
-	uncovered, err := list.UnboundCommunities(ctx, i, today, matter, []string{who.Actor.Unit})
+	uncovered, err := procedure.UnboundCommunities(ctx, list, i, today, matter, []string{who.Actor.Unit})
 	isCleared := isAdmittedWork(list, matter, today)
 	items = slices.DeleteFunc(list.ItemsOn(today), func(item rules.Item) bool {
 		_, other := uncovered[item.No]

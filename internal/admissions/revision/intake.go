@@ -74,7 +74,7 @@ func (i intake) Publishes(ctx context.Context, number string, _ calendar.Date) (
 			change.Old = &list.Items[n]
 		}
 		if change.Old != nil && change.Old.Case != "" {
-			c.Item = c.Item.WithAdmissionOf(*change.Old)
+			c.Item = procedure.WithAdmissionOf(c.Item, *change.Old)
 		}
 		if c.Op != "remove" {
 			change.New = &c.Item

@@ -136,7 +136,7 @@ func changesAt(p procedure.Progress, version json.RawMessage, part func(form []b
 		return false
 	}
 	patch := procedure.NewPatch(p.Form, p.Corrected)
-	return !reflect.DeepEqual(part(patch.RespellCandidates(version)), part(patch.Merge(version)))
+	return !reflect.DeepEqual(part(procedure.RespellCandidates(patch, version)), part(patch.Merge(version)))
 }
 
 // readForm returns the fields of a form that elections and by-elections share, as they are stored. An

@@ -398,7 +398,7 @@ func TestEveryFunctionOfAnIntakeIsDescribed(t *testing.T) {
 	require.NoError(t, err)
 	described := 0
 	for name := range goNames(t, map[string]string{file: string(source)}) {
-		if function, is := strings.CutPrefix(name, "procedure.Intake."); is {
+		if function, is := strings.CutPrefix(name, "hook.Intake."); is {
 			assert.True(t, strings.Contains(string(source), "\t// "+function+" "), function)
 			described++
 		}

@@ -18,6 +18,10 @@ import (
 	"gongzhi/internal/access/policy"
 	"gongzhi/internal/platform/urlpath"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
+	"gongzhi/internal/procedure/schedule"
+	"gongzhi/internal/procedure/wording"
+	"gongzhi/internal/procedure/worklist"
 	"gongzhi/server/auth"
 	"gongzhi/server/module"
 	"gongzhi/server/rest"
@@ -27,6 +31,10 @@ import (
 func newSchemaRegistry(modules []module.Module) huma.Registry {
 	prefixes := map[string]string{
 		rest.PackageOf[procedure.Procedure](): "Procedure",
+		rest.PackageOf[hook.Intake]():         "Procedure",
+		rest.PackageOf[schedule.DayPlan]():    "Procedure",
+		rest.PackageOf[wording.Sentence]():    "Procedure",
+		rest.PackageOf[worklist.Work]():       "Procedure",
 		rest.PackageOf[calendar.Calendar]():   "Calendar",
 	}
 

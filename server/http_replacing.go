@@ -3,7 +3,7 @@ package server
 import (
 	"context"
 
-	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/claims"
 	"gongzhi/server/rest"
 )
 
@@ -16,8 +16,8 @@ func (s *Server) withClaim(api *rest.API, r rest.Route) *rest.API {
 
 	claiming := *api
 	claiming.Around = func(ctx context.Context, mayRepeat bool, handle func(context.Context) error) error {
-		_, err := procedure.WithClaims(ctx, s.Cases.Reader, func(ctx context.Context) (rest.Done, error) {
-			if err := procedure.DeclareClaim(ctx, "settings/"+r.ID); err != nil {
+		_, err := claims.WithClaims(ctx, s.Cases.Reader, func(ctx context.Context) (rest.Done, error) {
+			if err := claims.DeclareClaim(ctx, "settings/"+r.ID); err != nil {
 				return rest.Done{}, err
 			}
 			return rest.Done{}, api.Around(ctx, mayRepeat, handle)

@@ -141,7 +141,7 @@ func (a *Activities) ReadyPoll(ctx context.Context, r Answering) (procedure.Bloc
 }
 
 // RollHead returns the summary of the newest roll for its notice.
-func (a *Activities) RollHead(ctx context.Context, number string) (procedure.RollHead, error) {
+func (a *Activities) RollHead(ctx context.Context, number string) (voting.RollHead, error) {
 	v, err := ballot.NewestRoll(ctx, a.Store, number)
 	return v.Head(), err
 }

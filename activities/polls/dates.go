@@ -36,10 +36,10 @@ func (a *Activities) DatePoll(ctx context.Context, r ballot.Dating) (ballot.Date
 }
 
 // PostponePoll stores and returns the new dates of a postponed vote.
-func (a *Activities) PostponePoll(ctx context.Context, r ballot.Postponing) (procedure.Dates, error) {
+func (a *Activities) PostponePoll(ctx context.Context, r ballot.Postponing) (voting.Dates, error) {
 	cal, err := a.Calendar(ctx)
 	if err != nil {
-		return procedure.Dates{}, err
+		return voting.Dates{}, err
 	}
 	d := r.Dates(cal)
 	return d, a.Store.AnnouncePoll(ctx, r.Number, d.Notice.Due, d.Voting.Due)

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/wording"
 	"gongzhi/internal/record"
 )
 
@@ -27,7 +28,7 @@ type CaseDetail struct {
 	Copies    []record.Copy
 	Deadlines []record.Deadline
 	Waits     []record.Wait
-	Sentence  procedure.Sentence
+	Sentence  wording.Sentence
 	Head      struct {
 		Seq  int64
 		Hash string

@@ -13,6 +13,7 @@ import (
 	pollstore "gongzhi/internal/polls/store"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/schedule"
 	"gongzhi/internal/store/stores"
 	"gongzhi/workflows/forecast"
 	"gongzhi/workflows/interpreter"
@@ -33,8 +34,8 @@ func (a *App) newForecaster(s *stores.Store, k *clock) forecaster {
 // Forecast simulates the rest of a case from its filing and its recorded events, with the assumed answers.
 // It stores nothing.
 func (f forecaster) Forecast(
-	ctx context.Context, filing procedure.Filing, form json.RawMessage, assumed []procedure.Assumption,
-) (out procedure.Forecast, err error) {
+	ctx context.Context, filing procedure.Filing, form json.RawMessage, assumed []schedule.Assumption,
+) (out schedule.Forecast, err error) {
 	if err := f.turn.Acquire(ctx, 1); err != nil {
 		return out, err
 	}
@@ -49,7 +50,7 @@ func (f forecaster) Forecast(
 // Effects simulates the commands of a correction in a running case. It stores nothing.
 func (f forecaster) Effects(
 	ctx context.Context, filing procedure.Filing, form json.RawMessage, commands []procedure.Command,
-) (out procedure.Effects, err error) {
+) (out schedule.Effects, err error) {
 	if err := f.turn.Acquire(ctx, 1); err != nil {
 		return out, err
 	}
@@ -121,7 +122,7 @@ func (f forecaster) loadCase(
 // as readable lines.
 func (f forecaster) Rehearse(
 	ctx context.Context, district string, d *flow.Definition, way flow.Way, from time.Time,
-) (_ []procedure.DiaryLine, err error) {
+) (_ []schedule.DiaryLine, err error) {
 	if err := f.turn.Acquire(ctx, 1); err != nil {
 		return nil, err
 	}

@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/catalog"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 	"gongzhi/internal/store/stores"
@@ -20,7 +21,7 @@ import (
 type Procedure struct {
 	procedure.Procedure
 	Carry  caserun.Func // the procedure's workflow
-	Intake procedure.Intake
+	Intake hook.Intake
 }
 
 // procedureSet holds a program's procedures: the catalogue, Parts.Procedures, and once the store is open,
@@ -54,7 +55,7 @@ func (k procedureSet) find(kind procedure.Kind) procedure.Procedure {
 
 // intakes returns the intake of each built-in and added procedure by kind. The built-in intakes read
 // their data through r.
-func (k procedureSet) intakes(r catalog.Reads) map[procedure.Kind]procedure.Intake {
+func (k procedureSet) intakes(r catalog.Reads) map[procedure.Kind]hook.Intake {
 	judges := catalog.Intakes(r)
 	for _, own := range k.own {
 		judges[own.Kind] = own.Intake

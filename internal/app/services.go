@@ -23,6 +23,7 @@ import (
 	"gongzhi/internal/notify/channel"
 	"gongzhi/internal/personal"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/store/stores"
 	"gongzhi/internal/telemetry"
 	"gongzhi/internal/workplace"
@@ -57,7 +58,7 @@ type services struct {
 	signal    signalFunc
 
 	kinds       procedureSet
-	intakes     map[procedure.Kind]procedure.Intake
+	intakes     map[procedure.Kind]hook.Intake
 	intakeReads *intakeReader
 	forecaster  forecaster
 	notifying   notifyapi.Notifying

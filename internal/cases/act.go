@@ -9,6 +9,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/claims"
 	"gongzhi/internal/record"
 )
 
@@ -22,7 +23,7 @@ type input struct {
 	secondPerson    string // see record.Command
 	files           []string
 	formAttachments []procedure.Paper // attachments that are new in the form's fields
-	persons         []procedure.PersonSeen
+	persons         []claims.PersonSeen
 	warnings        []procedure.Finding               // stored with the command
 	endedDoubts     []procedure.Finding               // see record.Command
 	toldOfPayment   []procedure.Holder                // see record.Command
@@ -52,7 +53,7 @@ type Prepared struct {
 func (s *Service) ActOnTask(
 	ctx context.Context, call idempotency.Call, id string, action TaskAction,
 ) (*ActionResult, error) {
-	return procedure.WithClaims(ctx, s.Reader, func(ctx context.Context) (*ActionResult, error) {
+	return claims.WithClaims(ctx, s.Reader, func(ctx context.Context) (*ActionResult, error) {
 		return s.attemptOnTask(ctx, call, id, action)
 	})
 }

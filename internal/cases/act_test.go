@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/record"
 )
 
@@ -33,7 +34,7 @@ func TestOnlyADisplayedNoticeIsDisplayedAgain(t *testing.T) {
 	loaded := Loaded{Notices: []record.Notice{
 		{ID: "displayed", Until: "2026-10-12"},
 		{ID: "announced"},
-		{ID: "replaced", Until: "2026-10-12", State: procedure.NoticeReplaced},
+		{ID: "replaced", Until: "2026-10-12", State: hook.NoticeReplaced},
 	}}
 	var republish, other Action
 	republish.Needs.Notice = []NoticeRef{{Notice: "displayed"}}

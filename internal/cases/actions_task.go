@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/wording"
 	"gongzhi/internal/record"
 )
 
@@ -95,7 +96,7 @@ func (loaded Loaded) reassignAction(t record.Task, action procedure.Action, note
 	o := Action{ActionView: ActionView{Action: action, Task: t.ID, Label: action.Title(), Needs: Needs{Target: true}}}
 	o.Next = reassignHints[action]
 	if action == procedure.ActTransfer && loaded.Who.Has(procedure.Operator) && !loaded.HoldsTask(t) {
-		o.Label, o.Next = procedure.Reassign, "下一步：转由对方负责办理，原办理人无需再办理。"
+		o.Label, o.Next = wording.Reassign, "下一步：转由对方负责办理，原办理人无需再办理。"
 	}
 	o.Next += note
 	o.Needs.Clerical = action == procedure.ActTransfer && loaded.isClerical(t)

@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/record"
 )
 
@@ -61,7 +62,7 @@ func TestAHeadAmendsForAnOfficeOnlyWhileItIsEmpty(t *testing.T) {
 		})
 	}
 	ruledOut := func(w *workplace) {
-		w.SetIntake(func(intake *procedure.Intake) {
+		w.SetIntake(func(intake *hook.Intake) {
 			intake.RefusedAnswers = func(context.Context, string, string, time.Time,
 			) (map[procedure.Answer]*procedure.Error, error) {
 				return map[procedure.Answer]*procedure.Error{procedure.Submit: {Code: "amend.signed"}}, nil

@@ -10,6 +10,8 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/jsontree"
+	"gongzhi/internal/procedure/plaintext"
 	"gongzhi/internal/record"
 )
 
@@ -200,7 +202,7 @@ func (s *Service) addEarlierDay(ctx context.Context, loaded Loaded, t record.Tas
 func (s *Service) addLateReason(
 	ctx context.Context, loaded Loaded, in HappenedInput, isRequired bool, a *Prepared,
 ) error {
-	reason := procedure.NormalizeText(strings.TrimSpace(in.Reason))
+	reason := plaintext.NormalizeText(strings.TrimSpace(in.Reason))
 	if reason == "" && (isRequired || a.Command.Happened.Backfilled) {
 		var err error
 		if reason, err = s.findLateReason(ctx, loaded); err != nil {
@@ -265,7 +267,7 @@ func (s *Service) addHeldFacts(ctx context.Context, loaded Loaded, t record.Task
 		facts = append(facts, filing.Facts)
 	}
 
-	if !procedure.IsSameJSON(facts[0], facts[1]) {
+	if !jsontree.IsSameJSON(facts[0], facts[1]) {
 		a.Command.HeldFacts = facts[1]
 	}
 	return nil

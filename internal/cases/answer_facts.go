@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/record"
 )
 
@@ -18,7 +19,7 @@ import (
 // findBrokenRules returns the blocking findings that the rules of earlier entries raise because an answer to t changes
 // the form before to after, both as t sees them. It reads nothing if the answer only fills in its own fields.
 func (s *Service) findBrokenRules(
-	ctx context.Context, loaded Loaded, intake procedure.Intake, t record.Task, before, after json.RawMessage,
+	ctx context.Context, loaded Loaded, intake hook.Intake, t record.Task, before, after json.RawMessage,
 ) ([]procedure.Finding, error) {
 	stage, _ := loaded.Proc.Stage(t.Stage)
 	changed := intake.StepRules.ChangedFacts(loaded.Proc, stage, before, after)

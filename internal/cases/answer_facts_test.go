@@ -10,6 +10,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/slicex"
 )
 
@@ -77,6 +78,6 @@ func TestAChangedValueMustStillMeetTheRulesOfTheFiling(t *testing.T) {
 	rule.gives(nil, "it breaks it only today", raisedWhen(true))
 	rule.gives(nil, "only on the day of the filing", raisedWhen(false))
 	rule.gives(nil, "the rule holds for that step alone", func(w *workplace) {
-		w.SetIntake(func(intake *procedure.Intake) { intake.StepRules.Codes = []string{"limit"} })
+		w.SetIntake(func(intake *hook.Intake) { intake.StepRules.Codes = []string{"limit"} })
 	})
 }

@@ -11,6 +11,7 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 )
@@ -19,7 +20,7 @@ import (
 // form. It never writes.
 func (s *Service) CheckTaskForm(
 	ctx context.Context, task string, form json.RawMessage, happened *HappenedInput,
-) (*procedure.Check, error) {
+) (*hook.Check, error) {
 	checked, err := s.loadTaskForCheck(ctx, task, form)
 	if err != nil {
 		return nil, err
@@ -157,7 +158,7 @@ func (loaded Loaded) canFillForm(t record.Task) bool {
 // answerForm is the form of a case as an answer would leave it.
 type answerForm struct {
 	form     json.RawMessage
-	check    procedure.Check
+	check    hook.Check
 	warnings []procedure.Finding // to store: all if it changes the whole application, otherwise the doubts
 	amended  *procedure.Amended  // the change for the workflow; nil if nothing changed or the check blocks
 }
@@ -180,7 +181,7 @@ func (loaded Loaded) applyAnswerForm(t record.Task, stored, sent json.RawMessage
 type formEditing struct {
 	loaded Loaded
 	task   record.Task
-	intake procedure.Intake
+	intake hook.Intake
 	stored json.RawMessage
 }
 
@@ -404,7 +405,7 @@ func (s *Service) checkAnswerForm(
 
 	c, err := s.checkFormOfTask(ctx, loaded, t, form)
 	if why, isRefused := c.check.Refuses[o.Answer]; isRefused && err == nil {
-		return c, blockedFilingError(procedure.Check{Findings: []procedure.Finding{why}})
+		return c, blockedFilingError(hook.Check{Findings: []procedure.Finding{why}})
 	}
 	if err == nil && !c.check.OK {
 		err = cmp.Or(loaded.refusalMatchingFinding(t, c.check), blockedFilingError(c.check))
@@ -470,7 +471,7 @@ func (s *Service) limitPlainConsent(
 // refusalMatchingFinding searches t's refused actions for a refusal with the same code as a blocking finding in check,
 // and returns it, so that one cause always gets the same message. It returns nil if there is none, or if the stage's
 // Decides is false.
-func (loaded Loaded) refusalMatchingFinding(t record.Task, check procedure.Check) error {
+func (loaded Loaded) refusalMatchingFinding(t record.Task, check hook.Check) error {
 	if stage, _ := loaded.Proc.Stage(t.Stage); !stage.Decides {
 		return nil
 	}

@@ -10,6 +10,7 @@ import (
 
 	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/slicex"
 )
 
@@ -19,15 +20,15 @@ func reviewAsks(editing procedure.Editing) func(*workplace) {
 		editing.EditsForm = true
 		w.Stage("review").Editing = editing
 		w.Grant.Schema = []byte(`{"properties":{"amount":{},"phone":{},"note":{}}}`)
-		w.SetIntake(func(intake *procedure.Intake) {
+		w.SetIntake(func(intake *hook.Intake) {
 			intake.Corrections.Clerical = []string{"phone"}
 			intake.Check = func(_ context.Context, form []byte, _ procedure.Filer, _ time.Time,
-			) (procedure.Check, error) {
+			) (hook.Check, error) {
 				var found procedure.Findings
 				if string(decodeFields(form)["amount"]) == "0" {
 					found.Block("amount.zero", "amount", "金额不能为零")
 				}
-				return procedure.Check{OK: len(found) == 0, Findings: found}, nil
+				return hook.Check{OK: len(found) == 0, Findings: found}, nil
 			}
 			intake.File = func(_ context.Context, form []byte, _ procedure.Filer, _ time.Time,
 			) (procedure.Filing, string, error) {
@@ -68,7 +69,7 @@ func TestWhichFormsAnAnswerMayBring(t *testing.T) {
 	amends := func(w *workplace) {
 		w.Stage("review").Amends, w.service.Lists = &procedure.Amendment{}, waitingLists{}
 	}
-	blocked := procedure.AsError(blockedFilingError(procedure.Check{
+	blocked := procedure.AsError(blockedFilingError(hook.Check{
 		Findings: []procedure.Finding{{Level: procedure.Block, Code: "amount.zero"}},
 	})).Code
 
@@ -199,7 +200,7 @@ func TestWhatTheWorkflowLearnsOfAChangedForm(t *testing.T) {
 			assert.Equal(t, procedure.Emergency, edited.amended.Urgency)
 			return change{isClerical: edited.amended.Clerical, keptFrom: edited.amended.KeptFrom}, nil
 		}, reviewAsks(procedure.Editing{Writes: []string{"amount", "phone"}, Recomputes: true}), func(w *workplace) {
-			w.SetIntake(func(intake *procedure.Intake) {
+			w.SetIntake(func(intake *hook.Intake) {
 				intake.File = func(context.Context, []byte, procedure.Filer, time.Time,
 				) (procedure.Filing, string, error) {
 					return procedure.Filing{Urgency: procedure.Emergency, KeptFrom: "east"}, "", nil
@@ -232,10 +233,10 @@ func TestAFormIsCheckedInTheNameOfTheUnitThatFiledIt(t *testing.T) {
 // intakeFinds replaces the checks of the intake.
 func intakeFinds(find func(amount string, who procedure.Filer, now time.Time) procedure.Findings) func(*workplace) {
 	return func(w *workplace) {
-		w.SetIntake(func(intake *procedure.Intake) {
+		w.SetIntake(func(intake *hook.Intake) {
 			intake.Check = func(_ context.Context, form []byte, who procedure.Filer, now time.Time,
-			) (procedure.Check, error) {
-				return procedure.Check{Findings: find(string(decodeFields(form)["amount"]), who, now)}, nil
+			) (hook.Check, error) {
+				return hook.Check{Findings: find(string(decodeFields(form)["amount"]), who, now)}, nil
 			}
 		})
 	}

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 )
 
 // Every new application is completed in the same way before it is checked, whether it is filed, previewed or prepared,
@@ -23,11 +24,11 @@ func (s *Service) CompleteForm(kind procedure.Kind, form json.RawMessage) (json.
 
 // checkNewForm returns an intake's check of a new application, and the completed form that it has checked.
 func (s *Service) checkNewForm(
-	ctx context.Context, kind procedure.Kind, intake procedure.Intake, form json.RawMessage, who procedure.Filer,
-) (json.RawMessage, procedure.Check, error) {
+	ctx context.Context, kind procedure.Kind, intake hook.Intake, form json.RawMessage, who procedure.Filer,
+) (json.RawMessage, hook.Check, error) {
 	form, err := s.CompleteForm(kind, form)
 	if err != nil {
-		return nil, procedure.Check{}, err
+		return nil, hook.Check{}, err
 	}
 
 	check, err := intake.Check(ctx, form, who, s.Clock.Now())

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/wording"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 )
@@ -34,12 +35,12 @@ func (loaded Loaded) describeAwaiting(waits []record.Wait) Awaiting {
 		return a
 	}
 
-	var said procedure.Sentence
+	var said wording.Sentence
 	ofParties := slicex.Filter(loaded.listOpenWaits(waits), func(w procedure.Waiting) bool {
 		return w.AwaitedParty != "" && w.AwaitedParty != procedure.Time
 	})
 	if len(ofParties) > 0 {
-		said = procedure.Situation{Now: loaded.Now, State: procedure.Running, Waits: ofParties}.Say()
+		said = wording.Situation{Now: loaded.Now, State: procedure.Running, Waits: ofParties}.Say()
 		said.Text = strings.Replace(said.Text, "当前等待", "同时等待", 1)
 	}
 
@@ -63,5 +64,5 @@ func (loaded Loaded) rankAwaited(t record.Task) int {
 }
 
 func compareTasksByDue(a, b record.Task) int {
-	return compareByDue(procedure.Pending{Due: a.Due}, procedure.Pending{Due: b.Due})
+	return compareByDue(wording.Pending{Due: a.Due}, wording.Pending{Due: b.Due})
 }

@@ -6,6 +6,8 @@ import (
 	"slices"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
+	"gongzhi/internal/procedure/jsontree"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 )
@@ -16,8 +18,8 @@ import (
 // Summary is a case with its result and the changes of its form, as the approval form (审批表) prints it.
 type Summary struct {
 	CaseDetail
-	Brief   procedure.Brief // without Fields, all fields are printed
-	Changes []FormChange    // newest first
+	Brief   hook.Brief   // without Fields, all fields are printed
+	Changes []FormChange // newest first
 	// HasLapsed reports whether the answer to a task no longer stands.
 	HasLapsed func(task string) bool
 	// ChoiceNames is the result of Intake.NameChoices.
@@ -97,7 +99,7 @@ func (s *Service) addBriefs(ctx context.Context, current Loaded, d *CaseDetail, 
 		stage string
 		set   procedure.Set // only a payment's brief depends on it
 	}
-	briefs := map[work]procedure.Brief{}
+	briefs := map[work]hook.Brief{}
 	for i, t := range d.Tasks {
 		if !isOpen(t) {
 			continue
@@ -168,7 +170,7 @@ func (s *Service) loadBriefEvents(ctx context.Context, c record.Case) ([]procedu
 // for the brief of the approval form.
 func (s *Service) loadBrief(
 	ctx context.Context, loaded Loaded, filing FilingView, stage string, set procedure.Set, events []procedure.Event,
-) (b procedure.Brief, err error) {
+) (b hook.Brief, err error) {
 	if loaded.conceal != nil {
 		events = slicex.Map(events, loaded.conceal.applyToEvent)
 	}
@@ -204,8 +206,8 @@ func (s *Service) loadBrief(
 }
 
 // briefing returns what the intake needs to write the brief of a stage for the user.
-func (loaded Loaded) briefing(filing FilingView, stage string, events []procedure.Event) procedure.Briefing {
-	return procedure.Briefing{
+func (loaded Loaded) briefing(filing FilingView, stage string, events []procedure.Event) hook.Briefing {
+	return hook.Briefing{
 		Number:   loaded.Case.Number,
 		Stage:    stage,
 		Form:     filing.Form,
@@ -238,7 +240,7 @@ func (loaded Loaded) listUnseenFields(filing FilingView, seen int64) []string {
 
 	fields := loaded.Proc.Writable("")
 	for field, value := range now {
-		if !procedure.IsSameJSON(was[field], value) {
+		if !jsontree.IsSameJSON(was[field], value) {
 			fields = record.AppendOnce(fields, field)
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 )
@@ -27,7 +28,7 @@ func TestAWarningGoesToThoseWhoCanActOnIt(t *testing.T) {
 func TestAStoredDoubtGoesToThoseWhoCanActOnIt(t *testing.T) {
 	t.Parallel()
 	d := CaseDetail{Warnings: []AnswerDoubt{{Code: "offer"}, {Code: "unnamed"}, {Code: "signed", Irregular: true}}}
-	only := procedure.WarnedStages{"offer": {"evaluation"}, "signed": {"notice"}}
+	only := hook.WarnedStages{"offer": {"evaluation"}, "signed": {"notice"}}
 	codesAt := func(name string, answers ...procedure.Answer) []string {
 		stage := procedure.Stage{Name: name}
 		for _, answer := range answers {
@@ -56,7 +57,7 @@ func TestAFormShowsALimitedWarningOnlyWhereItsFieldCanBeWritten(t *testing.T) {
 	found.Doubt("limited", "amount", "stored")
 	found.Block("limited", "amount", "blocking")
 
-	kept := dropOthersWarnings(found, w.Grant, "review", procedure.WarnedStages{"limited": {"decide"}})
+	kept := dropOthersWarnings(found, w.Grant, "review", hook.WarnedStages{"limited": {"decide"}})
 
 	require.Equal(t, []string{"writable", "not limited", "stored", "blocking"},
 		slicex.Map(kept, func(f procedure.Finding) string { return f.Message }))

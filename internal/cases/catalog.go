@@ -10,6 +10,8 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases/damage"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
+	"gongzhi/internal/procedure/jsontree"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 )
@@ -52,13 +54,13 @@ func (s *Service) ProcedureOfTask(t record.Task) procedure.Procedure {
 }
 
 // IntakeOf returns the intake that validates a procedure's applications.
-func (s *Service) IntakeOf(ctx context.Context, p procedure.Procedure) (procedure.Intake, error) {
+func (s *Service) IntakeOf(ctx context.Context, p procedure.Procedure) (hook.Intake, error) {
 	if intake, compiled := s.Intakes[p.Kind]; compiled {
 		return s.Invoices().WithCheck(intake, p), nil
 	}
 	published, err := s.Definitions.Published(ctx, p.Kind, p.Version)
 	if published == nil {
-		return procedure.Intake{}, cmp.Or[error](err, ErrNoProcedure)
+		return hook.Intake{}, cmp.Or[error](err, ErrNoProcedure)
 	}
 	return s.Invoices().WithCheck(published.Intake(s.FormReads), p), nil
 }
@@ -128,7 +130,7 @@ var ErrNoProcedure = procedure.Errorf(procedure.NotFound, "procedure.not_found",
 // and the timetable.
 func (s *Service) CheckFiling(
 	ctx context.Context, kind procedure.Kind, form json.RawMessage,
-) (*procedure.Check, error) {
+) (*hook.Check, error) {
 	intake, who, err := s.IntakeForCheck(ctx, kind)
 	if err != nil {
 		return nil, err
@@ -156,27 +158,27 @@ func (s *Service) CheckFiling(
 // the procedure. The function may reports whether a role may start it. IntakeFor refuses a user without such a post.
 func (s *Service) IntakeFor(
 	ctx context.Context, kind procedure.Kind, may func(procedure.Procedure, procedure.Role) bool,
-) (procedure.Intake, procedure.Filer, error) {
+) (hook.Intake, procedure.Filer, error) {
 	p, ok := s.Procedure(kind)
 	inDistrict := func(in *access.Principal) bool { return p.District == "" || p.District == in.District }
 	if !ok || !slices.ContainsFunc(access.From(ctx).InEachPost(), inDistrict) {
-		return procedure.Intake{}, procedure.Filer{}, s.UnknownKindError(access.From(ctx))
+		return hook.Intake{}, procedure.Filer{}, s.UnknownKindError(access.From(ctx))
 	}
 
 	starters, no := Starters(access.From(ctx), p, func(r procedure.Role) bool { return may(p, r) })
 	if no != nil {
-		return procedure.Intake{}, procedure.Filer{}, no
+		return hook.Intake{}, procedure.Filer{}, no
 	}
 	intake, err := s.IntakeOf(ctx, p)
 	if err != nil {
-		return procedure.Intake{}, procedure.Filer{}, err
+		return hook.Intake{}, procedure.Filer{}, err
 	}
 
 	units := access.From(ctx).Units()
 	who := starters[0]
 	if who.Service != nil { // the definition may have changed since the account was allowed to start it
 		if no := CheckSystemUnit(p, units[who.Active.Unit]); no != nil {
-			return procedure.Intake{}, procedure.Filer{}, no
+			return hook.Intake{}, procedure.Filer{}, no
 		}
 	}
 
@@ -188,15 +190,15 @@ func (s *Service) IntakeFor(
 func IsBlocking(f procedure.Finding) bool { return f.Level == procedure.Block }
 
 // ValidateFiling runs the intake's check on a form, and returns an error if a finding blocks the filing.
-func (s *Service) ValidateFiling(ctx context.Context, intake procedure.Intake, form []byte, who procedure.Filer) error {
+func (s *Service) ValidateFiling(ctx context.Context, intake hook.Intake, form []byte, who procedure.Filer) error {
 	_, err := s.runBlockingCheck(ctx, intake, form, who)
 	return err
 }
 
 // runBlockingCheck returns the intake's check of a form, with an error if a finding blocks the filing.
 func (s *Service) runBlockingCheck(
-	ctx context.Context, intake procedure.Intake, form []byte, who procedure.Filer,
-) (procedure.Check, error) {
+	ctx context.Context, intake hook.Intake, form []byte, who procedure.Filer,
+) (hook.Check, error) {
 	check, err := intake.Check(ctx, form, who, s.Clock.Now())
 	if err == nil && slices.ContainsFunc(check.Findings, IsBlocking) {
 		err = blockedFilingError(check)
@@ -205,7 +207,7 @@ func (s *Service) runBlockingCheck(
 }
 
 // blockedFilingError returns the refusal that lists the blocking findings of a check as field errors.
-func blockedFilingError(c procedure.Check) error {
+func blockedFilingError(c hook.Check) error {
 	p := procedure.Invalidf("case.blocked", "申请未通过填写检查，暂无法提交。请按提示修改。")
 	for _, f := range c.Findings {
 		if !IsBlocking(f) {
@@ -261,7 +263,7 @@ func (s *Service) applyCorrections(
 		if err != nil {
 			return filing, err
 		}
-		filing.Facts = procedure.NewPatch(made.Correction.FactsBefore, made.Amended.Facts).Overwrite(filing.Facts)
+		filing.Facts = jsontree.NewPatch(made.Correction.FactsBefore, made.Amended.Facts).Overwrite(filing.Facts)
 	}
 	return filing, nil
 }

@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 )
 
 func TestHowManyPeopleAnAnswerMayName(t *testing.T) {
@@ -42,7 +43,7 @@ func TestWhichCommunitiesACaseConcerns(t *testing.T) {
 	t.Parallel()
 	formNames := func(codes ...string) func(*workplace) {
 		return func(w *workplace) {
-			w.SetIntake(func(intake *procedure.Intake) { intake.Concerned = func([]byte) []string { return codes } })
+			w.SetIntake(func(intake *hook.Intake) { intake.Concerned = func([]byte) []string { return codes } })
 		}
 	}
 	rule := serviceRuleOf(t, func(w *workplace) ([]string, error) {

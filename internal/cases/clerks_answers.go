@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
+	"gongzhi/internal/procedure/wording"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 )
@@ -92,9 +94,9 @@ func (loaded Loaded) checkClerkAnswer(t record.Task, answer procedure.Answer) *p
 
 // withClerkNote returns said, followed by the names of the clerks if each of them can answer one of the open tasks.
 // That is not so for a second entry, since a clerk may have made the first.
-func (loaded Loaded) withClerkNote(said procedure.Sentence) procedure.Sentence {
+func (loaded Loaded) withClerkNote(said wording.Sentence) wording.Sentence {
 	i := slices.IndexFunc(loaded.Tasks, func(t record.Task) bool {
-		isForAnyClerk := loaded.isOpenToClerks(t) && t.Stage != procedure.SecondEntryStage
+		isForAnyClerk := loaded.isOpenToClerks(t) && t.Stage != voting.SecondEntryStage
 		return t.State == record.TaskOpen && isForAnyClerk && !loaded.waitsForCorrection(t)
 	})
 	if !loaded.hasAbleClerks || i < 0 {
@@ -102,7 +104,7 @@ func (loaded Loaded) withClerkNote(said procedure.Sentence) procedure.Sentence {
 	}
 
 	names := slicex.FilterMap(loaded.clerks, func(c record.Clerk) (string, bool) { return c.Name, c.Active })
-	note := procedure.Phrase{Text: "「" + loaded.Tasks[i].Title + "」可由经办人" + strings.Join(names, "、") + "办理。"}
+	note := wording.Phrase{Text: "「" + loaded.Tasks[i].Title + "」可由经办人" + strings.Join(names, "、") + "办理。"}
 	said.Text, said.Parts = said.Text+note.Text, append(said.Parts, note)
 	return said
 }

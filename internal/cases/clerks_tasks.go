@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 )
@@ -49,7 +50,7 @@ func (loaded Loaded) isClerical(t record.Task) bool {
 // isAbleByPost reports whether one of some posts has the rights that a clerical task needs.
 func (loaded Loaded) isAbleByPost(t record.Task, posts []record.Post, units record.Tree) bool {
 	roles := loaded.Proc.Organisers
-	if t.Stage == procedure.SecondEntryStage {
+	if t.Stage == voting.SecondEntryStage {
 		roles = access.Enterers(loaded.Proc)
 	}
 	if loaded.Proc.Clerks.HoldTasks {

@@ -7,7 +7,9 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/claims"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 )
@@ -19,14 +21,14 @@ import (
 // concurrent change. For a district's definition it checks the form again, which may refuse it, and overwrites its
 // computed fields: see computeAndStore.
 func (s *Service) StoreFiling(ctx context.Context, a Application) (*record.Command, error) {
-	return procedure.WithClaims(ctx, s.Reader, func(ctx context.Context) (*record.Command, error) {
-		return s.computeAndStore(ctx, a, procedure.Check{})
+	return claims.WithClaims(ctx, s.Reader, func(ctx context.Context) (*record.Command, error) {
+		return s.computeAndStore(ctx, a, hook.Check{})
 	})
 }
 
 // computeAndStore stores an application. For a procedure defined as data it ignores check, checks the form again and
 // adds the computed fields to it; if there are such fields, it refuses a form with a blocking finding.
-func (s *Service) computeAndStore(ctx context.Context, a Application, check procedure.Check) (*record.Command, error) {
+func (s *Service) computeAndStore(ctx context.Context, a Application, check hook.Check) (*record.Command, error) {
 	if p, _ := s.Procedure(a.Kind); p.Definition == "" {
 		return s.storeStartCommand(ctx, a, check)
 	}
@@ -51,10 +53,10 @@ func countsCases(p procedure.Procedure) bool {
 
 // SamePersonCases returns the same person's other cases that kase's computed fields count and that the session may
 // open. It returns none if all staff fields are hidden from the session.
-func (s *Service) SamePersonCases(ctx context.Context, kase record.Case) ([]procedure.AlikeCase, error) {
-	found := []procedure.AlikeCase{}
+func (s *Service) SamePersonCases(ctx context.Context, kase record.Case) ([]hook.AlikeCase, error) {
+	found := []hook.AlikeCase{}
 	published, err := s.Definitions.Published(ctx, kase.Kind, kase.Version)
-	persons, ok := s.FormReads.(procedure.Persons)
+	persons, ok := s.FormReads.(claims.Persons)
 	if published == nil || !ok {
 		return found, err
 	}
@@ -75,11 +77,11 @@ func (s *Service) SamePersonCases(ctx context.Context, kase record.Case) ([]proc
 		return found, err
 	}
 
-	numbers := slicex.Map(counted, func(c procedure.PersonCase) string { return c.Number })
+	numbers := slicex.Map(counted, func(c claims.PersonCase) string { return c.Number })
 	visible, err := s.Reader.Visible(ctx, access.From(ctx).Scope, numbers)
 	for _, c := range counted {
 		if visible[c.Number] {
-			found = append(found, procedure.AlikeCase{Number: c.Number, State: c.State, Visible: true})
+			found = append(found, hook.AlikeCase{Number: c.Number, State: c.State, Visible: true})
 		}
 	}
 

@@ -9,6 +9,9 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/claims"
+	"gongzhi/internal/procedure/hook"
+	"gongzhi/internal/procedure/jsontree"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 )
@@ -31,7 +34,7 @@ type CorrectionRequest struct {
 func (s *Service) Correct(
 	ctx context.Context, call idempotency.Call, number string, in CorrectionRequest,
 ) (*ActionResult, error) {
-	return procedure.WithClaims(ctx, s.Reader, func(ctx context.Context) (*ActionResult, error) {
+	return claims.WithClaims(ctx, s.Reader, func(ctx context.Context) (*ActionResult, error) {
 		a, err := s.prepareCorrection(ctx, number, in)
 		if err != nil {
 			return s.RefuseOrReplay(ctx, call, Prepared{Case: a.Case}, err)
@@ -140,7 +143,7 @@ func (s *Service) assessValuesRequest(ctx context.Context, past casePast, in Cor
 		return impact{}, err
 	}
 	if len(outOfBounds) > 0 {
-		return impact{}, blockedFilingError(procedure.Check{Findings: outOfBounds})
+		return impact{}, blockedFilingError(hook.Check{Findings: outOfBounds})
 	}
 
 	wanted = past.Proc.WithTicksStated(wanted)
@@ -272,7 +275,7 @@ func (s *Service) reassess(
 	// corrections that were made meanwhile. A field that the procedure has lost since stays as it is.
 	seen := past.Proc.Renewed(procedure.FormBefore(past.stored, proposal.Seq))
 	right := past.Proc.Renewed(past.Proc.WithTicksStated(proposal.Fields))
-	wanted := procedure.NewPatch(seen, right).Merge(past.form)
+	wanted := jsontree.NewPatch(seen, right).Merge(past.form)
 	slips, err := past.findSlips(wanted, opinions, func(e entry) bool {
 		return e.Seq >= correctedFieldsOf(proposal).Since
 	})

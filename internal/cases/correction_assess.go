@@ -9,6 +9,10 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/claims"
+	"gongzhi/internal/procedure/hook"
+	"gongzhi/internal/procedure/jsontree"
+	"gongzhi/internal/procedure/wording"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 )
@@ -29,7 +33,7 @@ type impact struct {
 	opinionChanges []procedure.ChangedValue
 	steps          []string // see CorrectionPreview
 	evidence       string   // see procedure.Consequence
-	persons        []procedure.PersonSeen
+	persons        []claims.PersonSeen
 	displays       []string            // the titles of the notices that are displayed again
 	warnings       []procedure.Finding // that the wrong values did not raise
 	endedDoubts    []procedure.Finding // that only the wrong values raised
@@ -41,7 +45,7 @@ type assessment struct {
 	casePast
 	impact
 	slips []slip
-	patch procedure.Patch
+	patch jsontree.Patch
 	// was and is are the case with the slip and without, up to the event that is being assessed.
 	was, is variant
 	current entry // the last entry up to that event
@@ -49,8 +53,8 @@ type assessment struct {
 	failures []failure
 	// section has the stages to which a running case can go back; nil: it cannot go back.
 	section []string
-	risk    string                // see procedure.Sequel
-	board   procedure.NoticeBoard // the notices as they stand before the correction
+	risk    string           // see procedure.Sequel
+	board   hook.NoticeBoard // the notices as they stand before the correction
 }
 
 // variant is the record of a case up to one event, and its form there.
@@ -79,7 +83,7 @@ func (s *Service) assess(
 	currentAssessment.AtOnce = !past.sparesNobody
 	currentAssessment.progress.Corrected = rules.SpreadNames(past.form, wanted)
 
-	currentAssessment.patch = procedure.NewPatch(past.form, currentAssessment.progress.Corrected)
+	currentAssessment.patch = jsontree.NewPatch(past.form, currentAssessment.progress.Corrected)
 	currentAssessment.noticeTexts = map[string]procedure.NoticeRecord{}
 	currentAssessment.Since = slices.MinFunc(slips, func(a, b slip) int {
 		return cmp.Compare(a.entry.Seq, b.entry.Seq)
@@ -103,7 +107,7 @@ func (s *Service) assess(
 		}
 	}
 
-	board, err := procedure.NewNoticeBoard(past.intake, past.progress.Events, func() ([]procedure.Event, error) {
+	board, err := hook.NewNoticeBoard(past.intake, past.progress.Events, func() ([]procedure.Event, error) {
 		return past.progress.Events, nil
 	})
 	if err != nil {
@@ -116,7 +120,7 @@ func (s *Service) assess(
 	}
 	currentAssessment.impact.form, currentAssessment.progress.Corrected =
 		currentAssessment.is.form, currentAssessment.is.form
-	currentAssessment.Fields = procedure.NewPatch(past.form, currentAssessment.is.form).Members()
+	currentAssessment.Fields = jsontree.NewPatch(past.form, currentAssessment.is.form).Members()
 
 	i := slices.IndexFunc(slips, func(s slip) bool {
 		return !s.isOpinion() && !slices.Contains(currentAssessment.Fields, s.field)
@@ -211,7 +215,7 @@ func (a *assessment) walkRecord(ctx context.Context) error {
 			entries = entries[1:]
 			e.Fields, corrected.Fields = a.was.form, a.is.form
 		case e.AsStandard() != nil:
-			corrected.Fields = procedure.NewPatch(a.was.form, a.is.form).Merge(e.Fields)
+			corrected.Fields = jsontree.NewPatch(a.was.form, a.is.form).Merge(e.Fields)
 		case e.Type == procedure.BallotCounted:
 			corrected.Fields = procedure.RespellCandidates(a.patch, e.Fields)
 		case e.Type == procedure.NoticePosted && e.Seq > a.Since:
@@ -232,12 +236,12 @@ func (a *assessment) walkRecord(ctx context.Context) error {
 func (a *assessment) assessEntry(ctx context.Context, e entry) error {
 	form := e.Fields
 	if e.Seq >= a.Since {
-		form = procedure.NewPatch(a.was.form, a.is.form).Merge(a.patch.Merge(form))
+		form = jsontree.NewPatch(a.was.form, a.is.form).Merge(a.patch.Merge(form))
 	}
 	a.current = e
 	a.was.advance(a.Case.Number, e.Fields)
 	a.is.advance(a.Case.Number, form)
-	if procedure.IsSameJSON(e.Fields, form) {
+	if jsontree.IsSameJSON(e.Fields, form) {
 		return a.reviseDoubtsOfDays(ctx, e)
 	}
 
@@ -269,7 +273,7 @@ func (a *assessment) assessEntry(ctx context.Context, e entry) error {
 // entered and no later than today. An entry can only record what had already happened.
 func (a *assessment) findDaysAfterEntry(e entry) (found procedure.Findings) {
 	typed := calendar.DateOf(a.stored[e.Seq-1].At)
-	for _, edit := range procedure.NewPatch(a.was.form, a.is.form).Edits() {
+	for _, edit := range jsontree.NewPatch(a.was.form, a.is.form).Edits() {
 		was, is := edit.Days()
 		if !was.IsZero() && is.After(calendar.Later(was, typed)) && !is.After(a.progress.Today) {
 			found.Block("correction.after_entry", edit.Field(),
@@ -292,7 +296,7 @@ func (a *assessment) noteFindings(found []procedure.Finding) error {
 	blocking := slices.IndexFunc(found, IsBlocking)
 	if blocking >= 0 &&
 		slices.ContainsFunc(a.slips, func(s slip) bool { return !s.isOpinion() && s.entry.Seq == a.current.Seq }) {
-		return blockedFilingError(procedure.Check{Findings: found})
+		return blockedFilingError(hook.Check{Findings: found})
 	}
 
 	if blocking >= 0 {
@@ -310,7 +314,7 @@ func (a *assessment) noteFindings(found []procedure.Finding) error {
 // checkedEntry is the result of checking an entry in one variant. Both forms are as the entry's stage sees them.
 type checkedEntry struct {
 	sent, derived json.RawMessage
-	check         procedure.Check
+	check         hook.Check
 }
 
 // newFindings returns the findings of c that the check of the other variant does not have.
@@ -350,7 +354,7 @@ func (a *assessment) checkEntry(ctx context.Context, v variant, now time.Time) (
 		return checkedEntry{
 			sent:    c.sent,
 			derived: c.sent,
-			check:   procedure.Check{Findings: []procedure.Finding{found}},
+			check:   hook.Check{Findings: []procedure.Finding{found}},
 		}, nil
 	}
 
@@ -385,9 +389,9 @@ func (a *assessment) filer() procedure.Filer {
 // values. A field that has the same value in both variants keeps its stored value, even if today's data would give
 // another.
 func (a *assessment) withDerivedChanges(was, is checkedEntry) json.RawMessage {
-	affected := slices.Concat(procedure.NewPatch(was.derived, is.derived).Members(),
-		procedure.NewPatch(was.sent, is.sent).Members())
-	fields := slices.DeleteFunc(procedure.NewPatch(is.sent, is.derived).Members(), func(f string) bool {
+	affected := slices.Concat(jsontree.NewPatch(was.derived, is.derived).Members(),
+		jsontree.NewPatch(was.sent, is.sent).Members())
+	fields := slices.DeleteFunc(jsontree.NewPatch(is.sent, is.derived).Members(), func(f string) bool {
 		return !slices.Contains(affected, f)
 	})
 	return a.Proc.WithFocusedValues(a.current.task.Stage, a.current.task.Set, a.is.form, is.derived, fields)
@@ -420,7 +424,7 @@ func (a *assessment) compareFacts(ctx context.Context) ([]string, error) {
 	}
 
 	a.Receipt, err = a.draftNewReceipt(was.Facts, is.Facts)
-	return procedure.NewPatch(was.Facts, is.Facts).Members(), err
+	return jsontree.NewPatch(was.Facts, is.Facts).Members(), err
 }
 
 // traceDefinition assesses the correction for a procedure that is defined as data. It has the intake compare the two
@@ -462,8 +466,8 @@ func (a *assessment) traceDefinition(ctx context.Context) ([]procedure.Consequen
 		if a.isRetracted(n.Notice) {
 			continue
 		}
-		a.noticeTexts[n.Notice.Notice] = procedure.NoticeRecord{Body: procedure.ListDifferences(n.Was, n.Is)}
-		a.Correction.Notices = append(a.Correction.Notices, procedure.CorrectionNotice(n.Notice))
+		a.noticeTexts[n.Notice.Notice] = procedure.NoticeRecord{Body: wording.ListDifferences(n.Was, n.Is)}
+		a.Correction.Notices = append(a.Correction.Notices, wording.CorrectionNotice(n.Notice))
 	}
 
 	for _, slip := range a.slips {

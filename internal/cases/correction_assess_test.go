@@ -11,6 +11,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/slicex"
 )
 
@@ -32,8 +33,8 @@ func TestOnlyAFindingThatDiffersIsNew(t *testing.T) {
 	others[1].Code = "low"
 	others[2].Field = "total"
 	others[3].Message = "很高"
-	was := checkedEntry{check: procedure.Check{Findings: []procedure.Finding{old}}}
-	is := checkedEntry{check: procedure.Check{Findings: append([]procedure.Finding{old}, others...)}}
+	was := checkedEntry{check: hook.Check{Findings: []procedure.Finding{old}}}
+	is := checkedEntry{check: hook.Check{Findings: append([]procedure.Finding{old}, others...)}}
 
 	assert.Equal(t, others, is.newFindings(was))
 	assert.Equal(t, []bool{true, false, false, true}, slicex.Map(others, func(f procedure.Finding) bool {

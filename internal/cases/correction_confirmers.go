@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/jsontree"
+	"gongzhi/internal/procedure/schedule"
 	"gongzhi/internal/record"
 )
 
@@ -103,7 +105,7 @@ const simulationBudget = 10 * time.Second
 
 // findEffects simulates the correction, if the case goes back or has a deadline that has passed. isKnown is
 // false if that fails.
-func (a *assessment) findEffects(ctx context.Context) (effects procedure.Effects, isKnown bool) {
+func (a *assessment) findEffects(ctx context.Context) (effects schedule.Effects, isKnown bool) {
 	if !a.Case.State.Open() {
 		return effects, true
 	}
@@ -289,7 +291,7 @@ func (s slip) replacesRequiredFile() bool {
 
 // changesApprovedPayee reports whether s replaces a payee or an account in a case that somebody has approved.
 func (a *assessment) changesApprovedPayee(s slip) bool {
-	wasEntered := slices.Contains(procedure.NewPatch(nil, a.casePast.form).Members(), s.field)
+	wasEntered := slices.Contains(jsontree.NewPatch(nil, a.casePast.form).Members(), s.field)
 	return slices.Contains(a.Proc.Payees, s.field) && wasEntered && slices.ContainsFunc(a.Loaded.Tasks, a.isConsent)
 }
 

@@ -10,6 +10,8 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/cases/casecache"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
+	"gongzhi/internal/procedure/jsontree"
 	"gongzhi/internal/record"
 )
 
@@ -20,7 +22,7 @@ import (
 // casePast is the restated record of a case, with every version of its form.
 type casePast struct {
 	Loaded
-	intake   procedure.Intake
+	intake   hook.Intake
 	events   []procedure.Event // restated; the first has the filed form
 	stored   []procedure.Event // the same as they are stored
 	entries  []entry
@@ -193,7 +195,7 @@ func (p casePast) findSlips(wanted json.RawMessage, opinions []RightOpinion, isO
 		return nil, err
 	}
 
-	for _, edit := range procedure.NewPatch(p.form, wanted).Edits() {
+	for _, edit := range jsontree.NewPatch(p.form, wanted).Edits() {
 		first := len(p.entries) - 1
 		swapped := findSwappedRows(edit, p.form, wanted)
 		for first > 0 && edit.AppliesTo(p.entries[first-1].Fields) &&
@@ -212,7 +214,7 @@ func (p casePast) findSlips(wanted json.RawMessage, opinions []RightOpinion, isO
 		}
 
 		found := slip{field: edit.Field(), entry: able[0]}
-		if !slices.Contains(procedure.NewPatch(nil, p.form).Members(), edit.Field()) {
+		if !slices.Contains(jsontree.NewPatch(nil, p.form).Members(), edit.Field()) {
 			found.entry = able[max(slices.IndexFunc(able, isOwn), 0)]
 			for _, e := range able {
 				if e.task.Post().IsSame(found.entry.task.Post()) && isOwn(e) {
@@ -230,7 +232,7 @@ func (p casePast) findSlips(wanted json.RawMessage, opinions []RightOpinion, isO
 // findSwappedRows detects an edit that gives one row of a list the name of another row. It returns both rows as they
 // are in form, the edited one first, and otherwise nil. An earlier version of the list has the same slip only if it
 // contains both rows unchanged, since the name alone does not show the mistake.
-func findSwappedRows(edit procedure.Edit, form, wanted json.RawMessage) []json.RawMessage {
+func findSwappedRows(edit jsontree.Edit, form, wanted json.RawMessage) []json.RawMessage {
 	if len(edit.Path) < 2 {
 		return nil
 	}
@@ -243,7 +245,7 @@ func findSwappedRows(edit procedure.Edit, form, wanted json.RawMessage) []json.R
 	}
 
 	name := nameOfRow(right[at])
-	hasName := func(row json.RawMessage) bool { return procedure.IsSameJSON(nameOfRow(row), name) }
+	hasName := func(row json.RawMessage) bool { return jsontree.IsSameJSON(nameOfRow(row), name) }
 	other := slices.IndexFunc(rows, hasName)
 	if other < 0 || hasName(rows[at]) {
 		return nil
@@ -272,7 +274,7 @@ func readRows(form json.RawMessage, field string) (rows []json.RawMessage) {
 func hasRows(form json.RawMessage, field string, rows []json.RawMessage) bool {
 	return !slices.ContainsFunc(rows, func(row json.RawMessage) bool {
 		return !slices.ContainsFunc(readRows(form, field), func(o json.RawMessage) bool {
-			return procedure.IsSameJSON(o, row)
+			return jsontree.IsSameJSON(o, row)
 		})
 	})
 }
@@ -281,7 +283,7 @@ func hasRows(form json.RawMessage, field string, rows []json.RawMessage) bool {
 // responsible for the fields of later stages that the filing already contains (Early, or inherited from a parent).
 func (p casePast) isEnteredAt(e entry, field string) bool {
 	if e.task.ID == "" && (slices.Contains(p.Proc.Early, field) || p.isInherited(field)) {
-		return slices.Contains(procedure.NewPatch(nil, e.Fields).Members(), field)
+		return slices.Contains(jsontree.NewPatch(nil, e.Fields).Members(), field)
 	}
 	return p.Proc.IsEnteredAt(e.task.Stage, field)
 }

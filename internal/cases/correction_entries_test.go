@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/jsontree"
 	"gongzhi/internal/record"
 )
 
@@ -91,7 +92,7 @@ func TestARowThatTakesTheNameOfAnotherSwapsWithIt(t *testing.T) {
 	const first, second = `{"name":"甲"}`, `{"name":"乙"}`
 	swapped := func(wanted string, path ...string) (rows []string) {
 		form := []byte(`{"bids":[` + first + `,` + second + `]}`)
-		for _, row := range findSwappedRows(procedure.Edit{Path: path}, form, []byte(`{"bids":[`+wanted+`]}`)) {
+		for _, row := range findSwappedRows(jsontree.Edit{Path: path}, form, []byte(`{"bids":[`+wanted+`]}`)) {
 			rows = append(rows, string(row))
 		}
 		return rows

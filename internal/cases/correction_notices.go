@@ -9,6 +9,9 @@ import (
 
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/blocks"
+	"gongzhi/internal/procedure/jsontree"
+	"gongzhi/internal/procedure/wording"
+	"gongzhi/internal/procedure/worklist"
 	"gongzhi/internal/slicex"
 )
 
@@ -57,11 +60,11 @@ func (a *assessment) assessNotice(
 		return e, err
 	}
 	is, err := a.writeNotice(ctx, right, notice, later)
-	if err != nil || (was.title == is.title && was.text == is.text && procedure.IsSameJSON(was.facts, is.facts)) {
+	if err != nil || (was.title == is.title && was.text == is.text && jsontree.IsSameJSON(was.facts, is.facts)) {
 		return e, err
 	}
 
-	differences := procedure.ListDifferences(was.title+"\n"+was.text, is.title+"\n"+is.text)
+	differences := wording.ListDifferences(was.title+"\n"+was.text, is.title+"\n"+is.text)
 	a.noticeTexts[notice.Notice] = procedure.NoticeRecord{Body: differences, Facts: is.facts}
 	a.Correction.Notices = append(a.Correction.Notices, a.correctionOf(notice.Recorded(e)))
 	return e.WithNoticeFacts(is.facts), nil
@@ -81,9 +84,9 @@ func (a *assessment) correctOnlyOpinions() variant {
 func (a *assessment) correctionOf(notice procedure.Posted) procedure.Posted {
 	summaries := a.intake.Corrections.Summaries
 	if summaries != nil && slices.Contains(summaries(a.progress), notice.Notice) {
-		return procedure.CorrectionOfSummary(notice)
+		return wording.CorrectionOfSummary(notice)
 	}
-	return procedure.CorrectionNotice(notice)
+	return wording.CorrectionNotice(notice)
 }
 
 // writeNotice returns what the published notice says in a variant, as far as that depends on the form.
@@ -157,7 +160,7 @@ func (a *assessment) writeListedWork(v variant, list procedure.Published, isDesc
 		return blocks.Text(reason + "：" + work.Title), nil
 	}
 
-	body := blocks.Text(procedure.ListReason(op, work.Title, work.Conditions != ""))
+	body := blocks.Text(worklist.ListReason(op, work.Title, work.Conditions != ""))
 	if isDescribed {
 		body = blocks.Join(body, work.Describe())
 	}
@@ -193,7 +196,7 @@ func (a *assessment) retractNotices() {
 		if !n.Actor.IsSystem() || a.isRetracted(n.Posted) || a.board.IsReplaced(n.Notice) {
 			continue
 		}
-		retraction := procedure.CorrectionNotice(n.Posted.Recorded(n.Event))
+		retraction := wording.CorrectionNotice(n.Posted.Recorded(n.Event))
 		retraction.Retracts = true
 		others := slices.DeleteFunc(a.Correction.Notices, func(o procedure.Posted) bool {
 			return o.Corrects == n.Notice

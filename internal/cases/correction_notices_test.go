@@ -9,6 +9,8 @@ import (
 
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/blocks"
+	"gongzhi/internal/procedure/hook"
+	"gongzhi/internal/procedure/worklist"
 )
 
 func TestANoticeIsDeclaredVoidOnceIfTheCaseGoesBack(t *testing.T) {
@@ -74,9 +76,9 @@ func TestWhichNoticesGetACorrectionNotice(t *testing.T) {
 	}
 	supersedes := func(id string) func(*sample) {
 		return func(s *sample) {
-			board, err := procedure.NewNoticeBoard(procedure.Intake{}, nil, nil)
+			board, err := hook.NewNoticeBoard(hook.Intake{}, nil, nil)
 			require.NoError(t, err)
-			board.Mark(id, procedure.Overtaking{State: procedure.NoticeReplaced})
+			board.Mark(id, hook.Overtaking{State: hook.NoticeReplaced})
 			s.board = *board
 		}
 	}
@@ -119,17 +121,17 @@ func TestWhichNoticesGetACorrectionNotice(t *testing.T) {
 
 func TestWhatTheNoticeOfAListSaysAboutTheWork(t *testing.T) {
 	t.Parallel()
-	work := procedure.Work{Title: "排查", Content: "入户排查", From: "2026-10-15"}
+	work := worklist.Work{Title: "排查", Content: "入户排查", From: "2026-10-15"}
 	published := func(kind procedure.EventType, version, op, fields string) func(*sample) {
 		list := procedure.Published{Version: version, Why: "到期退出：旧名", Changes: []procedure.ListChange{{Op: op}}}
 		event := eventWithData(t, kind, list)
 		event.Fields = []byte(fields)
 		return func(s *sample) { s.is.events = []procedure.Event{event} }
 	}
-	entryIs := func(entry *procedure.Work) func(*sample) {
+	entryIs := func(entry *worklist.Work) func(*sample) {
 		return func(s *sample) {
 			s.intake.ListEntry = func([]byte, []procedure.Event, func([]string) ([]string, error),
-			) (*procedure.Work, error) {
+			) (*worklist.Work, error) {
 				return entry, nil
 			}
 		}
@@ -143,7 +145,7 @@ func TestWhatTheNoticeOfAListSaysAboutTheWork(t *testing.T) {
 	rule.gives(blocks.Text("准入：排查"), "an early notice only names it")
 	rule.gives(blocks.Join(blocks.Text("准入：排查"), work.Describe()), "a later one describes it",
 		published(procedure.ListPublished, "2026.3", "add", "{}"))
-	rule.gives(blocks.Text("附条件准入：排查"), "it has conditions", entryIs(&procedure.Work{Title: "排查", Conditions: "限一次"}))
+	rule.gives(blocks.Text("附条件准入：排查"), "it has conditions", entryIs(&worklist.Work{Title: "排查", Conditions: "限一次"}))
 	rule.gives(blocks.Text("到期退出：排查"), "it is removed", published(procedure.ListPublished, "2026.3", "remove", ""))
 	rule.gives(nil, "another version of the list", published(procedure.ListPublished, "2026.2", "add", ""))
 	rule.gives(nil, "another event", published(procedure.NoticePosted, "2026.3", "add", ""))

@@ -15,6 +15,7 @@ import (
 	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 )
@@ -33,15 +34,15 @@ func newCorrector() *workplace {
 		return fields.Amount, err
 	}
 
-	w.SetIntake(func(intake *procedure.Intake) {
+	w.SetIntake(func(intake *hook.Intake) {
 		intake.Corrections.Clerical = []string{"phone"}
-		intake.Check = func(_ context.Context, form []byte, _ procedure.Filer, _ time.Time) (procedure.Check, error) {
+		intake.Check = func(_ context.Context, form []byte, _ procedure.Filer, _ time.Time) (hook.Check, error) {
 			amount, err := amountOf(form)
 			var found procedure.Findings
 			if amount > 10_000_00 {
 				found.Block("grant.too_much", "amount", "补助至多一万元")
 			}
-			return procedure.Check{Findings: found}, err
+			return hook.Check{Findings: found}, err
 		}
 		intake.File = func(_ context.Context, form []byte, _ procedure.Filer, _ time.Time,
 		) (procedure.Filing, string, error) {
@@ -73,7 +74,7 @@ func (w *workplace) correct(t *testing.T, user string, request CorrectionRequest
 // follows declares what follows from a correction of the amount.
 func (w *workplace) follows(consequence procedure.Consequence, section ...string) {
 	consequence.Fields = []string{"amount"}
-	w.SetIntake(func(intake *procedure.Intake) {
+	w.SetIntake(func(intake *hook.Intake) {
 		intake.Corrections.Consequences = []procedure.Consequence{consequence}
 		intake.Corrections.Sections = [][]string{section}
 	})
@@ -251,7 +252,7 @@ func TestWhichCorrectionsAreRefused(t *testing.T) {
 		once := func(procedure.Progress) bool { return isReached }
 		final := procedure.Final{Trigger: procedure.Trigger{Fields: []string{"amount"}, Once: once}}
 		return func(w *workplace) {
-			w.SetIntake(func(intake *procedure.Intake) { intake.Corrections.Finals = []procedure.Final{final} })
+			w.SetIntake(func(intake *hook.Intake) { intake.Corrections.Finals = []procedure.Final{final} })
 		}
 	}
 

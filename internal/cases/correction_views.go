@@ -11,6 +11,7 @@ import (
 
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/blocks"
+	"gongzhi/internal/procedure/jsontree"
 	"gongzhi/internal/record"
 	"gongzhi/internal/required"
 )
@@ -215,7 +216,7 @@ func (p casePast) entriesOf(field string) (written []entry) {
 		_ = json.Unmarshal(e.Fields, &form) // a stored form is an object
 		if p.isEnteredAt(e, field) {
 			able = append(able, e)
-			if !procedure.IsSameJSON(previous, form[field]) {
+			if !jsontree.IsSameJSON(previous, form[field]) {
 				written = slices.Insert(written, 0, e)
 			}
 		}

@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/slicex"
 )
 
@@ -36,7 +37,7 @@ func TestWhoConfirmsInAClosedCase(t *testing.T) {
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			w := newCorrector()
-			w.SetIntake(func(intake *procedure.Intake) { intake.Corrections.Informative = test.informative })
+			w.SetIntake(func(intake *hook.Intake) { intake.Corrections.Informative = test.informative })
 			decided(w)
 			w.Case.State = procedure.Completed
 

@@ -11,6 +11,7 @@ import (
 	"gongzhi/internal/cases/damage"
 	"gongzhi/internal/payments/money"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/wording"
 	"gongzhi/internal/record"
 )
 
@@ -131,8 +132,8 @@ func (s *Service) awaitedApplicant(ctx context.Context, number string) (string, 
 // CaseRow is a case with the time remaining to its nearest deadline.
 type CaseRow struct {
 	record.Case
-	Left  *procedure.TimeLeft `json:"left,omitempty" doc:"the time left until the nearest deadline, in that deadline's unit"`
-	Stuck []string            `json:"stuck,omitempty" doc:"the reasons why an open case is stuck, in words"`
+	Left  *wording.TimeLeft `json:"left,omitempty" doc:"the time left until the nearest deadline, in that deadline's unit"`
+	Stuck []string          `json:"stuck,omitempty" doc:"the reasons why an open case is stuck, in words"`
 
 	Awaited *Awaited `json:"awaited,omitempty" doc:"the people who have the task that the row shows, and how they were reminded; only for staff"`
 
@@ -153,14 +154,14 @@ type CaseRow struct {
 // DeadlineView is a clock of a case with its remaining time.
 type DeadlineView struct {
 	record.Deadline
-	Left      *procedure.TimeLeft `json:"left,omitempty" doc:"the time left, while the clock runs"`
-	StateName string              `json:"state_name,omitempty" doc:"the state in words, only in a case's detail: whether the clock runs, and else whether the deadline was kept"`
+	Left      *wording.TimeLeft `json:"left,omitempty" doc:"the time left, while the clock runs"`
+	StateName string            `json:"state_name,omitempty" doc:"the state in words, only in a case's detail: whether the clock runs, and else whether the deadline was kept"`
 }
 
 // WaitView is a wait of a case with its remaining time.
 type WaitView struct {
 	record.Wait
-	Left   *procedure.TimeLeft     `json:"left,omitempty" doc:"the time left, while the wait has an end"`
+	Left   *wording.TimeLeft       `json:"left,omitempty" doc:"the time left, while the wait has an end"`
 	Party  *procedure.AwaitedParty `json:"party,omitempty" doc:"the party that acts during a wait for time, if the procedure names anybody"`
 	Begins string                  `json:"begins,omitempty" doc:"the civil day of the beginning, if the case waits for something to begin"`
 }
@@ -192,7 +193,7 @@ func waitViews(p procedure.Procedure, waits []record.Wait, now time.Time) []Wait
 		}
 		views[i].Begins = findBeginning(p, w)
 		if w.Closed == nil && w.Until != nil {
-			views[i].Left = procedure.DaysLeft(*w.Until, now)
+			views[i].Left = wording.DaysLeft(*w.Until, now)
 		}
 	}
 	return views
@@ -234,11 +235,11 @@ func timeLeftAt(d calendar.Deadline, cal *calendar.Calendar, now time.Time) cale
 
 // FormatTimeLeft formats a remaining time for display, or returns nil for nil. card is the yellow or red card
 // that applies, or "".
-func FormatTimeLeft(l *calendar.Left, card string) *procedure.TimeLeft {
+func FormatTimeLeft(l *calendar.Left, card string) *wording.TimeLeft {
 	if l == nil {
 		return nil
 	}
-	return new(procedure.FormatTimeLeft(*l, card))
+	return new(wording.FormatTimeLeft(*l, card))
 }
 
 // TaskLeft returns the time remaining to a task's deadline, or nil if it has none.
@@ -249,12 +250,12 @@ func (s *Service) TaskLeft(t record.Task, cal *calendar.Calendar) *calendar.Left
 
 // inheritedDelay returns how late t's stage is, if the stage was already overdue when t reached its holder.
 // Otherwise it returns nil.
-func (s *Service) inheritedDelay(t record.Task, cal *calendar.Calendar) *procedure.Delay {
+func (s *Service) inheritedDelay(t record.Task, cal *calendar.Calendar) *wording.Delay {
 	if t.Overdue == nil {
 		return nil
 	}
 	t.Due, t.Day = &t.Overdue.Due, t.Overdue.Day
-	return &procedure.Delay{
+	return &wording.Delay{
 		By:        t.Overdue.By,
 		Left:      s.TaskLeft(t, cal),
 		OnLastDay: t.Overdue.OnLastDay,
@@ -264,7 +265,7 @@ func (s *Service) inheritedDelay(t record.Task, cal *calendar.Calendar) *procedu
 
 // CaseLeft returns the time left to c's nearest deadline, in the time unit of the stage titled c.NextTitle, or nil
 // if c has no deadline.
-func (s *Service) CaseLeft(c record.Case, cal *calendar.Calendar) *procedure.TimeLeft {
+func (s *Service) CaseLeft(c record.Case, cal *calendar.Calendar) *wording.TimeLeft {
 	var stage procedure.Stage
 	if kind, ok := s.Procedure(c.Kind); ok {
 		title := cmp.Or(renamedStages[c.NextTitle], c.NextTitle)
@@ -343,7 +344,7 @@ func (r *CaseRow) showWait(w record.Wait, now time.Time) {
 	if w.Until != nil {
 		r.NextDue = w.Until
 		r.NextDay = calendar.DateOf(w.Until.Add(-1)).String()
-		r.Left = procedure.DaysLeft(*w.Until, now)
+		r.Left = wording.DaysLeft(*w.Until, now)
 	}
 }
 

@@ -12,6 +12,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/wording"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 )
@@ -70,11 +71,11 @@ func TestAPausedDeadlineIsShownWithItsPause(t *testing.T) {
 
 func TestOnlyARunningClockShowsTheTimeLeft(t *testing.T) {
 	t.Parallel()
-	rule := serviceRuleOf(t, func(w *workplace) (*procedure.TimeLeft, error) {
+	rule := serviceRuleOf(t, func(w *workplace) (*wording.TimeLeft, error) {
 		return w.service.deadlineView(w.Deadlines[0], calendar.Official()).Left, nil
 	}, func(w *workplace) { w.Deadlines = []record.Deadline{threeWorkdays(t)} })
 
-	rule.gives(&procedure.TimeLeft{Text: "今天到期", Tone: procedure.ToneYellow}, "on its last day")
+	rule.gives(&wording.TimeLeft{Text: "今天到期", Tone: wording.ToneYellow}, "on its last day")
 	rule.gives(nil, "it has stopped", func(w *workplace) { w.Deadlines[0].State = "stopped" })
 	rule.gives(nil, "its end is open", func(w *workplace) { w.Deadlines[0].Deadline.Open = true })
 	rule.gives(nil, "it has no last day", func(w *workplace) { w.Deadlines[0].Deadline.Day = calendar.Date{} })

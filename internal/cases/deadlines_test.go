@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/wording"
 	"gongzhi/internal/record"
 )
 
@@ -21,10 +22,10 @@ func TestWaitViews(t *testing.T) {
 		{Wait: "answer"},
 		{Wait: "over", Until: &until, Closed: &now},
 	}, now)
-	require.Equal(t, &procedure.TimeLeft{Text: "剩余 3 日", Tone: procedure.ToneNormal}, waits[0].Left)
+	require.Equal(t, &wording.TimeLeft{Text: "剩余 3 日", Tone: wording.ToneNormal}, waits[0].Left)
 	require.Nil(t, waits[1].Left)
 	require.Nil(t, waits[2].Left)
-	require.Equal(t, "今天到期", procedure.DaysLeft(now.Add(time.Minute), now).Text)
+	require.Equal(t, "今天到期", wording.DaysLeft(now.Add(time.Minute), now).Text)
 }
 
 func TestADeadlineOnADayOffIsDueOnThatDay(t *testing.T) {
@@ -37,7 +38,7 @@ func TestADeadlineOnADayOffIsDueOnThatDay(t *testing.T) {
 	}
 	for before, want := range []string{"今天到期", "剩余 1 日", "剩余 2 日", "剩余 1 个工作日"} {
 		left := timeLeftAt(d, calendar.Official(), sunday.AddDays(-before).Start().Add(time.Hour))
-		require.Equal(t, want, procedure.FormatTimeLeft(left, "").Text)
+		require.Equal(t, want, wording.FormatTimeLeft(left, "").Text)
 	}
 }
 
@@ -48,7 +49,7 @@ func TestAWaitForABeginningNamesItsDay(t *testing.T) {
 	p := procedure.Procedure{WaitTexts: procedure.WaitTexts{Beginnings: map[string]string{"start": ""}}}
 	waits := waitViews(p, []record.Wait{{What: "start", Until: &first}, {What: "display", Until: &first}}, now)
 	require.Equal(t, []string{"2027-04-20", ""}, []string{waits[0].Begins, waits[1].Begins})
-	said := procedure.Situation{
+	said := wording.Situation{
 		Now:   now,
 		State: procedure.Running,
 		Waits: []procedure.Waiting{{For: "等待事项开始", Until: &first, Begins: true}},

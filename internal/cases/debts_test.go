@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/cases/damage"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/record"
 )
 
@@ -24,12 +25,12 @@ func newDebtor() *workplace {
 	w.Case.ClosedAt = new(w.Now)
 	w.Case.ChangedAt = w.Now
 	w.Review().State, w.Review().DropCause = record.TaskClosed, procedure.DropCaseEnded
-	w.SetIntake(func(intake *procedure.Intake) {
-		intake.FindDebt = func(_ context.Context, end procedure.Interruption) (*procedure.Debt, error) {
+	w.SetIntake(func(intake *hook.Intake) {
+		intake.FindDebt = func(_ context.Context, end hook.Interruption) (*hook.Debt, error) {
 			if len(end.Dropped) == 0 {
 				return nil, nil
 			}
-			return &procedure.Debt{Role: procedure.DepartmentClerk, Workdays: 5, Stages: []string{"review"}}, nil
+			return &hook.Debt{Role: procedure.DepartmentClerk, Workdays: 5, Stages: []string{"review"}}, nil
 		}
 	})
 	return w
@@ -69,7 +70,7 @@ func TestWhichEndsLeaveADebt(t *testing.T) {
 		{
 			name: "a procedure without debts does not",
 			change: func(w *workplace) {
-				w.SetIntake(func(intake *procedure.Intake) { intake.FindDebt = nil })
+				w.SetIntake(func(intake *hook.Intake) { intake.FindDebt = nil })
 			},
 			owes: false,
 		},
@@ -99,8 +100,8 @@ func TestOnlyACaseThatIsKnownToOweNothingIsNotReadAgain(t *testing.T) {
 	lost := damage.Of(casestest.GrantNumber, assert.AnError)
 	isUnreadable := func(w *workplace) {
 		w.Case.State = procedure.Terminated
-		w.SetIntake(func(intake *procedure.Intake) {
-			intake.FindDebt = func(context.Context, procedure.Interruption) (*procedure.Debt, error) {
+		w.SetIntake(func(intake *hook.Intake) {
+			intake.FindDebt = func(context.Context, hook.Interruption) (*hook.Debt, error) {
 				return nil, lost
 			}
 		})

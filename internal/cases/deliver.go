@@ -11,6 +11,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/claims"
 	"gongzhi/internal/record"
 )
 
@@ -132,7 +133,7 @@ func (s *Service) storeWithInput(
 		ToldOfPayment: w.toldOfPayment,
 		SecondPerson:  w.secondPerson,
 	})
-	if procedure.IsConcurrent(err) { // the request is checked again
+	if claims.IsConcurrent(err) { // the request is checked again
 		return nil, err
 	}
 

@@ -22,7 +22,10 @@ import (
 	"gongzhi/internal/payments"
 	"gongzhi/internal/payments/money"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/claims"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/hook"
+	"gongzhi/internal/procedure/schedule"
 	"gongzhi/internal/record"
 	"gongzhi/internal/staff/vacancy"
 	"gongzhi/rules"
@@ -47,7 +50,7 @@ type Service struct {
 	Settings  sweep.Settings
 
 	Catalog func() []procedure.Procedure
-	Intakes map[procedure.Kind]procedure.Intake
+	Intakes map[procedure.Kind]hook.Intake
 	// Groups has, by kind, the group with which a district switches a built-in procedure on or off. No filing
 	// is refused for it.
 	Groups map[procedure.Kind]string
@@ -83,14 +86,14 @@ type Service struct {
 	readable casecache.Cache[struct{}] // see OmitUnreadable
 
 	invoiceUses  casecache.Cache[invoices.Use]
-	noticeBoards casecache.Cache[*procedure.NoticeBoard] // without the marks of extensions
+	noticeBoards casecache.Cache[*hook.NoticeBoard] // without the marks of extensions
 }
 
 // Reader reads single cases and what they are checked against. Refusals are *procedure.Error; any other error is
 // internal. Methods that take only a number are called after Case or CaseDesk has checked the scope.
 type Reader interface {
 	debts.Reader
-	procedure.ClaimReader
+	claims.ClaimReader
 	Attachments(ctx context.Context, ids []string) ([]record.Attachment, error)
 	// Calendar returns a version of the calendar. The empty version means the current one.
 	Calendar(ctx context.Context, version string) (*calendar.Calendar, error)
@@ -311,7 +314,7 @@ type Simulator interface {
 	// Effects returns what the commands of a correction would do to a running case. form is the corrected one.
 	Effects(
 		ctx context.Context, f procedure.Filing, form json.RawMessage, commands []procedure.Command,
-	) (procedure.Effects, error)
+	) (schedule.Effects, error)
 }
 
 // Blobs is a content-addressed blob store. A *blob.Bucket needs a small adapter to implement it.

@@ -10,6 +10,8 @@ import (
 
 	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
+	"gongzhi/internal/procedure/schedule"
 	"gongzhi/internal/record"
 )
 
@@ -17,8 +19,8 @@ func TestWhichExtrasThePageOfACaseOffers(t *testing.T) {
 	t.Parallel()
 	type extras struct{ lists, compares, planned bool }
 	hasPlan := func(w *workplace) {
-		w.SetIntake(func(intake *procedure.Intake) {
-			intake.PlanDays = func(procedure.Planning) (plan procedure.DayPlan, _ error) { return plan, nil }
+		w.SetIntake(func(intake *hook.Intake) {
+			intake.PlanDays = func(schedule.Planning) (plan schedule.DayPlan, _ error) { return plan, nil }
 		})
 	}
 	rule := serviceRuleOf(t, func(w *workplace) (extras, error) {
@@ -30,8 +32,8 @@ func TestWhichExtrasThePageOfACaseOffers(t *testing.T) {
 	rule.gives(extras{planned: true}, "a plan of days", hasPlan)
 	rule.gives(extras{}, "a board has its own", hasPlan, func(w *workplace) { w.Grant.Board = procedure.Elections })
 	rule.gives(extras{compares: true}, "similar cases", func(w *workplace) {
-		w.SetIntake(func(intake *procedure.Intake) {
-			intake.Alike = func(context.Context, string) ([]procedure.AlikeCase, error) { return nil, nil }
+		w.SetIntake(func(intake *hook.Intake) {
+			intake.Alike = func(context.Context, string) ([]hook.AlikeCase, error) { return nil, nil }
 		})
 	})
 }

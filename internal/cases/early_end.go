@@ -7,6 +7,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/platform/each"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 )
@@ -55,7 +56,7 @@ func (s *Service) wouldAwaitPayment(ctx context.Context, loaded Loaded) bool {
 	}
 
 	open := slicex.FilterMap(loaded.Tasks, func(t record.Task) (string, bool) { return t.Stage, t.Unfinished() })
-	end := procedure.Interruption{Case: loaded.Case.Number, Day: calendar.DateOf(loaded.Now), Dropped: open}
+	end := hook.Interruption{Case: loaded.Case.Number, Day: calendar.DateOf(loaded.Now), Dropped: open}
 	debt, err := findDebt(ctx, end)
 	return err == nil && debt != nil
 }

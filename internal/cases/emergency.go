@@ -9,6 +9,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases/awaited"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/wording"
 	"gongzhi/internal/record"
 )
 
@@ -70,7 +71,7 @@ func (loaded Loaded) hasLapsedUndecided() bool {
 
 // withLapseNote returns said, followed by the day on which an emergency lapses if its period runs, or by what can be
 // done once it has lapsed.
-func (loaded Loaded) withLapseNote(said procedure.Sentence, now time.Time) procedure.Sentence {
+func (loaded Loaded) withLapseNote(said wording.Sentence, now time.Time) wording.Sentence {
 	var note string
 	switch d, found := loaded.emergencyPeriod(); {
 	case found && d.State == "running":
@@ -82,7 +83,7 @@ func (loaded Loaded) withLapseNote(said procedure.Sentence, now time.Time) proce
 	}
 
 	said.Text += note
-	said.Parts = append(said.Parts, procedure.Phrase{Text: note})
+	said.Parts = append(said.Parts, wording.Phrase{Text: note})
 	return said
 }
 

@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/cases/awaited"
 	"gongzhi/internal/cases/invoices"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 )
@@ -51,7 +52,7 @@ type Extension struct {
 	// MatterFacts returns the facts that only the module's own tables have. They come first in the matter of a case.
 	MatterFacts func(ctx context.Context, c record.Case) ([]procedure.MatterFact, error)
 	// Brief adds what only the module's own tables have to the brief of a stage. The empty stage is the approval form.
-	Brief func(ctx context.Context, c record.Case, stage string, b *procedure.Brief) error
+	Brief func(ctx context.Context, c record.Case, stage string, b *hook.Brief) error
 	// FollowClosed updates what the module has copied from a closed case, which has no workflow to do so, after a
 	// correction. It must be idempotent.
 	FollowClosed func(ctx context.Context, c record.Case) error
@@ -63,7 +64,7 @@ type Extension struct {
 	NoticeText func(text string) string
 	// MarkNotices adds to Intake.MarkNotices what only the module's own tables, or other cases, tell. It is called
 	// for every case, also one that the extension does not serve.
-	MarkNotices func(ctx context.Context, number string, b *procedure.NoticeBoard) error
+	MarkNotices func(ctx context.Context, number string, b *hook.NoticeBoard) error
 	// Conceal returns a function that rewords what earlier releases have recorded of a case, and must not be shown.
 	// It takes plain text and JSON.
 	Conceal func(ctx context.Context, number string) func(text string) string

@@ -9,6 +9,8 @@ import (
 
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/claims"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 	"gongzhi/internal/telemetry"
@@ -21,7 +23,7 @@ import (
 type Application struct {
 	CaseInput
 	Call   idempotency.Call
-	Intake procedure.Intake
+	Intake hook.Intake
 	Filer  procedure.Filer
 	Parent *procedure.Parent // the case that opens it, if one does
 
@@ -60,7 +62,7 @@ func (s *Service) fileOnce(ctx context.Context, call idempotency.Call, in CaseIn
 // fileApplication validates and stores an application, and retries after a concurrent change. The store
 // assigns the case number.
 func (s *Service) fileApplication(ctx context.Context, a Application) (*record.Command, error) {
-	return procedure.WithClaims(ctx, s.Reader, func(ctx context.Context) (*record.Command, error) {
+	return claims.WithClaims(ctx, s.Reader, func(ctx context.Context) (*record.Command, error) {
 		return s.fileDraftOnce(ctx, a)
 	})
 }
@@ -106,7 +108,7 @@ func derivedAtFiling(p procedure.Procedure, derived map[string]any) map[string]a
 // storeStartCommand builds the filing of an application, and stores it with its form and attachments as a pending start
 // command.
 func (s *Service) storeStartCommand(
-	ctx context.Context, application Application, check procedure.Check,
+	ctx context.Context, application Application, check hook.Check,
 ) (*record.Command, error) {
 	if inherit := s.Intakes[application.Kind].Inherit; inherit != nil {
 		form, err := inherit(ctx, application.Form)
@@ -230,9 +232,9 @@ func (s *Service) StartStored(ctx context.Context, c record.Command, draft strin
 
 // WithCommonRules returns intake with a Check that also applies of.CheckFiledForm and the rules about reorganised
 // units. units holds all units by code, and may be nil if the form names none.
-func WithCommonRules(intake procedure.Intake, of procedure.Procedure, units map[string]record.Unit) procedure.Intake {
+func WithCommonRules(intake hook.Intake, of procedure.Procedure, units map[string]record.Unit) hook.Intake {
 	own := intake.Check
-	intake.Check = func(ctx context.Context, form []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
+	intake.Check = func(ctx context.Context, form []byte, who procedure.Filer, now time.Time) (hook.Check, error) {
 		check, err := own(ctx, form, who, now)
 		check.Findings = withUnitFindings(check.Findings, form, who.Actor, units, true)
 		return mergeFindings(check, err, of.ForFiling(procedure.Filing{Facts: form}).CheckFiledForm(form))
@@ -244,7 +246,7 @@ func WithCommonRules(intake procedure.Intake, of procedure.Procedure, units map[
 // err). If the intake has refused too, it first drops repeated limit findings from refused, and moves its choice
 // findings into the intake's result. If any findings remain in refused, they replace a non-nil err and its check. It
 // also drops the intake's range findings about the fields that refused names.
-func mergeFindings(check procedure.Check, err error, refused []procedure.Finding) (procedure.Check, error) {
+func mergeFindings(check hook.Check, err error, refused []procedure.Finding) (hook.Check, error) {
 	refused = dropRepeatedLimits(refused, check.Findings, err)
 
 	var unknown []procedure.Finding
@@ -259,7 +261,7 @@ func mergeFindings(check procedure.Check, err error, refused []procedure.Finding
 		return check, refusalWithUnknownChoices(err, unknown)
 	}
 	if err != nil {
-		check = procedure.Check{}
+		check = hook.Check{}
 	}
 
 	check.Findings = withUnknownChoices(check.Findings, unknown)

@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/claims"
 	"gongzhi/internal/record"
 )
 
@@ -30,7 +31,7 @@ func (s *Service) fileDraftOnce(ctx context.Context, a Application) (*record.Com
 
 	// The draft's random id keeps the digest from confirming a guess of private fields.
 	subject := record.DraftClaimPrefix + idempotency.Digest(a.Call.User, a.Draft, a.Kind, canonical, a.Files)
-	if err := procedure.DeclareClaim(ctx, subject); err != nil {
+	if err := claims.DeclareClaim(ctx, subject); err != nil {
 		return nil, err
 	}
 	if first, err := s.findClaimant(ctx, subject); first != nil || err != nil {
@@ -47,7 +48,7 @@ func (s *Service) fileDraftOnce(ctx context.Context, a Application) (*record.Com
 	return stored, err
 }
 
-// findClaimant returns the last command that claimed subject (see procedure.DeclareClaim), or nil if none did or that
+// findClaimant returns the last command that claimed subject (see claims.DeclareClaim), or nil if none did or that
 // command was refused.
 func (s *Service) findClaimant(ctx context.Context, subject string) (*record.Command, error) {
 	claim, err := s.Reader.Claim(ctx, subject)

@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/record"
 )
 
@@ -13,7 +14,7 @@ func TestAFieldIsToldOneRange(t *testing.T) {
 	t.Parallel()
 	shared := procedure.Finding{Code: "form.money_range", Field: "sum"}
 	other := procedure.Finding{Code: "form.range", Field: "people"}
-	check, err := mergeFindings(procedure.Check{
+	check, err := mergeFindings(hook.Check{
 		Findings: []procedure.Finding{{Code: "form.range", Field: "sum"}, other},
 	}, nil, []procedure.Finding{shared})
 	require.NoError(t, err)
@@ -62,20 +63,20 @@ func TestAnIntakeKeepsItsCodeForAnUnknownChoice(t *testing.T) {
 	shared := []procedure.Finding{{Level: procedure.Block, Code: procedure.CodeChoice, Field: "mode", Message: listed}}
 	own := procedure.Finding{Level: procedure.Block, Code: "form.required", Field: "mode", Message: "请选择方式"}
 
-	check, err := mergeFindings(procedure.Check{Findings: []procedure.Finding{own}}, nil, shared)
+	check, err := mergeFindings(hook.Check{Findings: []procedure.Finding{own}}, nil, shared)
 	require.NoError(t, err)
 	own.Message = listed
 	require.EqualValues(t, []procedure.Finding{own}, check.Findings)
 
 	own.Field = "rule"
-	check, err = mergeFindings(procedure.Check{Findings: []procedure.Finding{own}}, nil, shared)
+	check, err = mergeFindings(hook.Check{Findings: []procedure.Finding{own}}, nil, shared)
 	require.NoError(t, err)
 	require.EqualValues(t, []procedure.Finding{own, shared[0]}, check.Findings)
 
-	_, err = mergeFindings(procedure.Check{}, procedure.Invalidf("form.mode", "没有这种方式"), shared)
+	_, err = mergeFindings(hook.Check{}, procedure.Invalidf("form.mode", "没有这种方式"), shared)
 	require.Equal(t, procedure.Invalidf("form.mode", "没有这种方式。"+listed), err)
 
-	check, err = mergeFindings(procedure.Check{}, nil, shared)
+	check, err = mergeFindings(hook.Check{}, nil, shared)
 	require.NoError(t, err)
 	require.Equal(t, shared, check.Findings)
 }
@@ -85,13 +86,13 @@ func TestALimitOfTheSchemaIsToldUnlessTheIntakeRefusesTheField(t *testing.T) {
 	limit := procedure.Finding{Level: procedure.Block, Code: procedure.CodeLimit, Field: "lots.0.title"}
 	for field, want := range map[string]int{"lots": 1, "title": 2} {
 		own := procedure.Finding{Level: procedure.Block, Code: "form.required", Field: field}
-		check, err := mergeFindings(procedure.Check{Findings: []procedure.Finding{own}}, nil,
+		check, err := mergeFindings(hook.Check{Findings: []procedure.Finding{own}}, nil,
 			[]procedure.Finding{limit})
 		require.NoError(t, err)
 		require.Len(t, check.Findings, want)
 		require.Contains(t, check.Findings, own)
 	}
 	malformed := procedure.Invalidf("form.malformed", "表格格式有误")
-	_, err := mergeFindings(procedure.Check{}, malformed, []procedure.Finding{limit})
+	_, err := mergeFindings(hook.Check{}, malformed, []procedure.Finding{limit})
 	require.Equal(t, malformed, err)
 }

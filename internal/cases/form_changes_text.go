@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/jsontree"
 	"gongzhi/internal/slicex"
 )
 
@@ -121,7 +122,7 @@ const maxNamedItems = 20
 func itemsNotIn(items, others []json.RawMessage) []json.RawMessage {
 	isAmongOthers := func(item json.RawMessage) bool {
 		return slices.ContainsFunc(others, func(other json.RawMessage) bool {
-			return procedure.IsSameJSON(item, other)
+			return jsontree.IsSameJSON(item, other)
 		})
 	}
 	return slices.DeleteFunc(slices.Clone(items), isAmongOthers)

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/record"
 )
 
@@ -39,7 +40,7 @@ func TestTheSubjectThatAProcedureAddsIsConcealed(t *testing.T) {
 	nameSubject := func(context.Context, string, string, string) (string, error) { return "东箱 3 票", nil }
 	s := &Service{}
 	s.Catalog = func() []procedure.Procedure { return []procedure.Procedure{{Kind: "sample"}} }
-	s.Intakes = map[procedure.Kind]procedure.Intake{"sample": {NameSubject: nameSubject}}
+	s.Intakes = map[procedure.Kind]hook.Intake{"sample": {NameSubject: nameSubject}}
 	s.Extensions = []Extension{{
 		Serves: func(p procedure.Procedure) bool { return p.Kind == "sample" },
 		Conceal: func(context.Context, string) func(string) string {

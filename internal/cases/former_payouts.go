@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/finance"
 	"gongzhi/internal/procedure/flow"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
@@ -50,7 +51,7 @@ func (f payoutForm) guessAccount(pays procedure.Payout) (bank, account string) {
 	}
 
 	parts := numberBesideBank.FindStringSubmatch(account)
-	holdsPayee := procedure.FieldTitle(accounts[0].Title).NamesPayee() || slices.Contains(pays.Payees, accounts[0].Name)
+	holdsPayee := finance.FieldTitle(accounts[0].Title).NamesPayee() || slices.Contains(pays.Payees, accounts[0].Name)
 	if parts == nil || holdsPayee {
 		return "（见账号栏）", closeUpDigits(account)
 	}
@@ -67,7 +68,7 @@ const bankSeparators = " 　，,、：:；;/"
 // isBankField reports whether a field holds the payee's bank and not the account too.
 func isBankField(field flow.Field) bool {
 	isText := field.Type == procedure.FieldText || field.Type == procedure.FieldChoice
-	isOther := otherThanBankTitle.MatchString(field.Title) || procedure.FieldTitle(field.Title).NamesAccount()
+	isOther := otherThanBankTitle.MatchString(field.Title) || finance.FieldTitle(field.Title).NamesAccount()
 	return isText && !isOther && bankTitle.MatchString(field.Title)
 }
 

@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 )
@@ -75,9 +76,9 @@ func TestAnIrregularAnswerIsStoredWithoutAnOpinion(t *testing.T) {
 	answer := func(earlier ...record.DoubtedAnswer) record.Command {
 		w := newWorkplace()
 		w.Stage("review").Editing = procedure.Editing{EditsForm: true, Writes: []string{"amount"}}
-		w.SetIntake(func(intake *procedure.Intake) {
-			intake.Check = func(context.Context, []byte, procedure.Filer, time.Time) (procedure.Check, error) {
-				return procedure.Check{Findings: begunEarly()}, nil
+		w.SetIntake(func(intake *hook.Intake) {
+			intake.Check = func(context.Context, []byte, procedure.Filer, time.Time) (hook.Check, error) {
+				return hook.Check{Findings: begunEarly()}, nil
 			}
 			intake.File = func(context.Context, []byte, procedure.Filer, time.Time) (procedure.Filing, string, error) {
 				return procedure.Filing{}, "", nil
@@ -117,7 +118,7 @@ func TestADoubtEndsWithItsCause(t *testing.T) {
 	missing := []procedure.Finding{{Code: "missing", Doubt: true}}
 	standing := func(change func(*workplace) []record.DoubtedAnswer) []string {
 		w := newWorkplace()
-		w.service.Intakes = map[procedure.Kind]procedure.Intake{
+		w.service.Intakes = map[procedure.Kind]hook.Intake{
 			"grant": {JudgedAgainAt: map[string]string{"missing": "decide"}},
 		}
 		w.Agreed(w.Review(), "li")
@@ -154,14 +155,14 @@ func TestACorrectionStoresTheDoubtsThatItRaisesAndEnds(t *testing.T) {
 	correct := func(irregularAmount string) record.Command {
 		w := newCorrector()
 		w.doubted()
-		w.SetIntake(func(intake *procedure.Intake) {
+		w.SetIntake(func(intake *hook.Intake) {
 			intake.Check = func(
 				_ context.Context, form []byte, _ procedure.Filer, _ time.Time,
-			) (procedure.Check, error) {
+			) (hook.Check, error) {
 				if strings.Contains(string(form), irregularAmount) {
-					return procedure.Check{Findings: begunEarly()}, nil
+					return hook.Check{Findings: begunEarly()}, nil
 				}
-				return procedure.Check{}, nil
+				return hook.Check{}, nil
 			}
 		})
 

@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/record"
 )
 
@@ -35,24 +36,24 @@ func childPrefill(t record.Task) *procedure.Prefill {
 // filing by the actor by.
 func (s *Service) checkChildForm(
 	ctx context.Context, t record.Task, by procedure.Actor, typed json.RawMessage,
-) (json.RawMessage, procedure.Check, error) {
+) (json.RawMessage, hook.Check, error) {
 	opens := childPrefill(t)
 	// may be an assistant in the role of the signer, which principalInActorPost would refuse
 	who := access.From(ctx).InActivePost()
 	if by.For != "" || who.Disabled || who.Active.Unit != by.Unit || who.Active.Role != by.Role {
 		var err error
 		if who, err = s.principalInActorPost(ctx, by); err != nil {
-			return nil, procedure.Check{}, err
+			return nil, hook.Check{}, err
 		}
 	}
 
 	intake, filer, err := s.IntakeFor(access.NewContext(ctx, who), opens.Kind, procedure.Procedure.CanBeOpenedFor)
 	if err != nil {
-		return nil, procedure.Check{}, err
+		return nil, hook.Check{}, err
 	}
 	fromParent, err := s.prefilledFields(ctx, t.Case, *opens)
 	if err != nil {
-		return nil, procedure.Check{}, err
+		return nil, hook.Check{}, err
 	}
 
 	units := access.From(ctx).Units()
@@ -60,7 +61,7 @@ func (s *Service) checkChildForm(
 	given := flow.GivenFields(child, fromParent, func(code string) string { return units[code].Name })
 	form, changed, err := mergeGivenFields(typed, fromParent, given)
 	if err != nil {
-		return nil, procedure.Check{}, err
+		return nil, hook.Check{}, err
 	}
 
 	form, check, err := s.checkNewForm(ctx, opens.Kind, intake, form, filer)

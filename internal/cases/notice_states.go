@@ -12,6 +12,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases/damage"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 )
@@ -47,7 +48,7 @@ func (s *Service) MarkNotices(ctx context.Context, notices []record.Notice) erro
 	boards := map[string]boardLoader{}
 	for i, n := range notices {
 		if boards[n.Case] == nil {
-			boards[n.Case] = sync.OnceValues(func() (*procedure.NoticeBoard, error) {
+			boards[n.Case] = sync.OnceValues(func() (*hook.NoticeBoard, error) {
 				return s.loadNoticeBoard(ctx, n.Case)
 			})
 		}
@@ -65,13 +66,13 @@ func (s *Service) MarkNotices(ctx context.Context, notices []record.Notice) erro
 	return nil
 }
 
-type boardLoader func() (*procedure.NoticeBoard, error)
+type boardLoader func() (*hook.NoticeBoard, error)
 
 // markNotice marks n by the board of its case. It looks for successors among known first.
 func (s *Service) markNotice(
 	ctx context.Context, n *record.Notice, loadBoard boardLoader, known []record.Notice,
 ) (err error) {
-	var found []procedure.Overtaking
+	var found []hook.Overtaking
 	if n.Case != "" {
 		board, err := loadBoard()
 		if err != nil {
@@ -84,7 +85,7 @@ func (s *Service) markNotice(
 	}
 	if n.ReplacedBy != "" && len(found) == 0 {
 		why := "清单已有新版（" + n.ReplacedBy + " 版），各事项以现行清单为准"
-		found = []procedure.Overtaking{{State: procedure.NoticeReplaced, Why: why}}
+		found = []hook.Overtaking{{State: hook.NoticeReplaced, Why: why}}
 	}
 
 	var successors []record.Notice
@@ -106,7 +107,7 @@ func (s *Service) markNotice(
 }
 
 // addCorrectionsOfOriginal gives an operator's copy (补公示) the corrections of the notice whose text it repeats.
-func (s *Service) addCorrectionsOfOriginal(ctx context.Context, n *record.Notice, board *procedure.NoticeBoard) error {
+func (s *Service) addCorrectionsOfOriginal(ctx context.Context, n *record.Notice, board *hook.NoticeBoard) error {
 	isOriginal := func(id string) bool {
 		return slices.ContainsFunc(board.Notices, func(p procedure.PostedNotice) bool { return p.Notice == id })
 	}
@@ -134,7 +135,7 @@ func hasNoticeID(id string) func(record.Notice) bool {
 }
 
 // loadNoticeBoard returns the notices of a case, marked by its procedure and by the extensions.
-func (s *Service) loadNoticeBoard(ctx context.Context, number string) (*procedure.NoticeBoard, error) {
+func (s *Service) loadNoticeBoard(ctx context.Context, number string) (*hook.NoticeBoard, error) {
 	kase, err := s.Reader.Case(ctx, access.Everything, number)
 	if err != nil {
 		return nil, err
@@ -167,7 +168,7 @@ func (s *Service) loadNoticeBoard(ctx context.Context, number string) (*procedur
 // deriveNoticeBoard returns the notices of a case as its events alone mark them.
 func (s *Service) deriveNoticeBoard(
 	ctx context.Context, p procedure.Procedure, number string,
-) (_ *procedure.NoticeBoard, err error) {
+) (_ *hook.NoticeBoard, err error) {
 	intake := s.Intakes[p.Kind] // a program may lack the feature of an old case
 	if p.Definition != "" {
 		if intake, err = s.IntakeOf(ctx, p); err != nil {
@@ -175,12 +176,12 @@ func (s *Service) deriveNoticeBoard(
 		}
 	}
 
-	events, err := s.Reader.EventsOfTypes(ctx, number, math.MaxInt64, procedure.NoticeBoardEvents())
+	events, err := s.Reader.EventsOfTypes(ctx, number, math.MaxInt64, hook.NoticeBoardEvents())
 	if err != nil {
 		return nil, err
 	}
 	var readErr error
-	board, err := procedure.NewNoticeBoard(intake, events, func() (all []procedure.Event, _ error) {
+	board, err := hook.NewNoticeBoard(intake, events, func() (all []procedure.Event, _ error) {
 		all, readErr = s.Reader.Events(ctx, number, 0, 0)
 		return all, readErr
 	})
@@ -189,11 +190,11 @@ func (s *Service) deriveNoticeBoard(
 
 // setNoticeState marks n by what has overtaken it, and by its correction notices. successors are the notices that found
 // names.
-func setNoticeState(n *record.Notice, found []procedure.Overtaking, successors []record.Notice) {
-	n.State = procedure.NoticeCurrent
+func setNoticeState(n *record.Notice, found []hook.Overtaking, successors []record.Notice) {
+	n.State = hook.NoticeCurrent
 	n.StateNote = ""
 	n.Successors = nil
-	isDoubt := func(o procedure.Overtaking) bool { return o.State == procedure.NoticeCurrent }
+	isDoubt := func(o hook.Overtaking) bool { return o.State == hook.NoticeCurrent }
 	doubt := slicex.First(found, isDoubt)
 	if found = slices.DeleteFunc(found, isDoubt); len(found) > 0 {
 		n.State = found[0].State
@@ -211,7 +212,7 @@ func setNoticeState(n *record.Notice, found []procedure.Overtaking, successors [
 	}
 
 	if len(n.CorrectedBy) > 0 && !n.State.IsOver() {
-		n.State = procedure.NoticeAmended
+		n.State = hook.NoticeAmended
 		n.StateNote += "本公告已更正，更正的内容以《" + correctionName + "》为准。"
 		for _, id := range n.CorrectedBy {
 			n.Successors = append(n.Successors, record.NoticeSuccessor{ID: id, Name: correctionName})
@@ -221,7 +222,7 @@ func setNoticeState(n *record.Notice, found []procedure.Overtaking, successors [
 }
 
 // joinReasons returns the end of the sentence that names a notice's state: each reason once, and a full stop.
-func joinReasons(found []procedure.Overtaking) string {
+func joinReasons(found []hook.Overtaking) string {
 	var reasons []string
 	for _, o := range found {
 		if o.Why != "" && o.State == found[0].State {

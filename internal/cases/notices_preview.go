@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/blocks"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/record"
 )
 
@@ -85,7 +86,7 @@ func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInp
 		return nil, err
 	}
 
-	on := procedure.NoticeInputs{Now: s.Clock.Now()}
+	on := hook.NoticeInputs{Now: s.Clock.Now()}
 	if on.Calendar, err = s.Reader.Calendar(ctx, ""); err != nil {
 		return nil, err
 	}

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"gongzhi/internal/access"
-	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/wording"
 	"gongzhi/internal/record"
 )
 
@@ -13,13 +13,13 @@ import (
 
 // OwnStep is the most pressing task that the reader's units hold in a case. Its fields are named as those of a case.
 type OwnStep struct {
-	NextTitle string              `json:"next_title" doc:"the title of the task"`
-	NextWho   string              `json:"next_who" doc:"the holder of the task, in words"`
-	NextDue   *time.Time          `json:"next_due,omitempty" doc:"the exclusive end of the task's deadline"`
-	NextDay   string              `json:"next_day,omitempty" doc:"the last day of that deadline, as YYYY-MM-DD"`
-	Left      *procedure.TimeLeft `json:"left,omitempty" doc:"the time left until the task's deadline"`
-	Card      string              `json:"card,omitempty" doc:"the task's warning: yellow (close to the deadline) or red (overdue)"`
-	Paused    bool                `json:"paused,omitempty" doc:"whether the task's clock is paused"`
+	NextTitle string            `json:"next_title" doc:"the title of the task"`
+	NextWho   string            `json:"next_who" doc:"the holder of the task, in words"`
+	NextDue   *time.Time        `json:"next_due,omitempty" doc:"the exclusive end of the task's deadline"`
+	NextDay   string            `json:"next_day,omitempty" doc:"the last day of that deadline, as YYYY-MM-DD"`
+	Left      *wording.TimeLeft `json:"left,omitempty" doc:"the time left until the task's deadline"`
+	Card      string            `json:"card,omitempty" doc:"the task's warning: yellow (close to the deadline) or red (overdue)"`
+	Paused    bool              `json:"paused,omitempty" doc:"whether the task's clock is paused"`
 }
 
 // IsOverdue reports whether the nearest deadline of the row's case has passed, whoever holds the task.

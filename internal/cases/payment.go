@@ -9,6 +9,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/payments/money"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 )
@@ -222,7 +223,7 @@ func (loaded Loaded) findOutdated(
 ) procedure.Findings {
 	stage, _ := loaded.Proc.Stage(t.Stage)
 	after := func(events []procedure.Event) money.Payment {
-		payment := money.NewPayment(loaded.Proc, procedure.Intake{}, events, stage, t.Set, procedure.Actor{}, nil)
+		payment := money.NewPayment(loaded.Proc, hook.Intake{}, events, stage, t.Set, procedure.Actor{}, nil)
 		return payment.OfRound(t.Round)
 	}
 	return after(events[:money.FindFormOfDay(events, day, dueSince)+1]).FindOutdated(after(events), t.ID)

@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/payments"
 	"gongzhi/internal/payments/money"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 	"gongzhi/rules"
@@ -389,7 +390,7 @@ func (r payoutReader) addActions(p *payout) {
 	p.NeedsFile = r.needsVoucherFile(p.task)
 
 	stage, _ := r.Proc.Stage(p.task.Stage)
-	payment := money.NewPayment(r.Proc, procedure.Intake{}, r.events, stage, p.task.Set, payer, nil)
+	payment := money.NewPayment(r.Proc, hook.Intake{}, r.events, stage, p.task.Set, payer, nil)
 	payment.Open = r.stagesAwaitingAnswer()
 	for _, doubt := range doubtsOfRepeat(payment) {
 		p.Notes = append(p.Notes, doubt.Message+"，请核实；如仍付款，本提示将留档并告知上级")

@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/payments"
 	"gongzhi/internal/payments/money"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 )
@@ -235,7 +236,7 @@ func (tr transfer) restated(events []procedure.Event) []procedure.Event {
 func (loaded Loaded) readSum(events []procedure.Event, tr transfer) money.Sum {
 	stage, _ := loaded.Proc.Stage(tr.task.Stage)
 	sumAfter := func(events []procedure.Event) money.Sum {
-		payment := money.NewPayment(loaded.Proc, procedure.Intake{}, events, stage, tr.task.Set, procedure.Actor{}, nil)
+		payment := money.NewPayment(loaded.Proc, hook.Intake{}, events, stage, tr.task.Set, procedure.Actor{}, nil)
 		if tr.task.Unfinished() || len(events) <= tr.answered {
 			return payment.SumToPay()
 		}

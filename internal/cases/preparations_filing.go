@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/record"
 )
 
@@ -61,7 +62,7 @@ func StartingSigners(signers []*access.Principal, p procedure.Procedure) (starti
 
 // IntakeForCheck returns the intake and the filer for a request that only checks a form. Unlike IntakeFor, it also
 // accepts an assistant (代拟): the filer is then in the post for which the assistant prepares the filing.
-func (s *Service) IntakeForCheck(ctx context.Context, kind procedure.Kind) (procedure.Intake, procedure.Filer, error) {
+func (s *Service) IntakeForCheck(ctx context.Context, kind procedure.Kind) (hook.Intake, procedure.Filer, error) {
 	intake, who, err := s.IntakeFor(ctx, kind, procedure.Procedure.CanBeStartedBy)
 	if procedure.AsError(err) == nil || len(access.From(ctx).AsSigners()) == 0 {
 		return intake, who, err
@@ -71,17 +72,17 @@ func (s *Service) IntakeForCheck(ctx context.Context, kind procedure.Kind) (proc
 
 // signerIntake returns a procedure's intake, and a filer in the post that the user assists. It refuses if no such
 // post may file it.
-func (s *Service) signerIntake(ctx context.Context, kind procedure.Kind) (procedure.Intake, procedure.Filer, error) {
+func (s *Service) signerIntake(ctx context.Context, kind procedure.Kind) (hook.Intake, procedure.Filer, error) {
 	p, ok := s.Procedure(kind)
 	if !ok {
-		return procedure.Intake{}, procedure.Filer{}, s.UnknownKindError(access.From(ctx))
+		return hook.Intake{}, procedure.Filer{}, s.UnknownKindError(access.From(ctx))
 	}
 	signers, err := s.Signers(ctx)
 	if err != nil {
-		return procedure.Intake{}, procedure.Filer{}, err
+		return hook.Intake{}, procedure.Filer{}, err
 	}
 	if signers = StartingSigners(signers, p); len(signers) == 0 {
-		return procedure.Intake{}, procedure.Filer{}, procedure.Errorf(procedure.Forbidden, "preparation.no_signer",
+		return hook.Intake{}, procedure.Filer{}, procedure.Errorf(procedure.Forbidden, "preparation.no_signer",
 			"无法代拟「%s」：您的岗位须有「代拟」职责，且本单位须有可发起该事项的%s。请联系系统管理员。",
 			p.Name, p.Initiator.Title())
 	}

@@ -9,6 +9,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/claims"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 )
@@ -70,7 +71,7 @@ func (s *Service) endTasks(ctx context.Context, number string, ends func(procedu
 	ctx = access.NewContext(ctx, &access.Principal{Scope: access.Everything})
 	var tried []record.Task
 	for {
-		t, err := procedure.WithClaims(ctx, s.Reader, func(ctx context.Context) (*record.Task, error) {
+		t, err := claims.WithClaims(ctx, s.Reader, func(ctx context.Context) (*record.Task, error) {
 			return s.endNextTask(ctx, number, ends, tried)
 		})
 		if err != nil {

@@ -5,12 +5,13 @@ import (
 	"slices"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/schedule"
 )
 
 // showSubstitutesInPlan edits, in place, the expected steps that an applicant sees before filing. Where the applicant
 // would have to review his or her own case and so be recused, it shows the substitute instead.
 func (s *Service) showSubstitutesInPlan(
-	ctx context.Context, kind procedure.Kind, who procedure.Filer, plan []procedure.PlanStep,
+	ctx context.Context, kind procedure.Kind, who procedure.Filer, plan []schedule.PlanStep,
 ) error {
 	p, _ := s.Procedure(kind)
 	unit, today := who.Actor.Unit, s.Clock.Today()

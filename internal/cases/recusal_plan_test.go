@@ -4,12 +4,13 @@ import (
 	"testing"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/schedule"
 )
 
 func TestThePlanOfAFilingNamesWhoReplacesTheApplicant(t *testing.T) {
 	t.Parallel()
 	rule := serviceRuleOf(t, func(w *workplace) (string, error) {
-		plan := []procedure.PlanStep{{Stage: "review", Who: []string{""}}} // the posts of a workplace have no names
+		plan := []schedule.PlanStep{{Stage: "review", Who: []string{""}}} // the posts of a workplace have no names
 		filer := procedure.Filer{Actor: procedure.Actor{User: "li", Unit: "bureau", Role: procedure.DepartmentClerk}}
 		err := w.service.showSubstitutesInPlan(t.Context(), "grant", filer, plan)
 		return plan[0].Who[0], err

@@ -8,6 +8,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/schedule"
 	"gongzhi/internal/record"
 )
 
@@ -50,14 +51,14 @@ func realEndDay(round record.Stage, tasks []record.Task) calendar.Date {
 
 // DayMark is one date of a case's schedule, set by law or by the plan, with its status.
 type DayMark struct {
-	procedure.DayStep
+	schedule.DayStep
 	State string `json:"state" enum:"done,late,today,coming,running,held,failed,skipped" doc:"the state of the step. running: somebody has the task; held: it waits for a linked case or a result; failed: the vote was not valid; skipped: not needed"`
 	Risk  string `json:"risk,omitempty" doc:"the legal objection to the day as it stands"`
 }
 
 // Schedule is the plan of a case whose dates all follow from one key date, with the inputs of the computation.
 type Schedule struct {
-	Plan  procedure.DayPlan
+	Plan  schedule.DayPlan
 	Line  []DayMark
 	Done  map[string]calendar.Date // the day on which each stage really ended
 	Desk  record.Desk
@@ -86,7 +87,7 @@ func (s *Service) Schedule(
 	}
 
 	today := calendar.DateOf(s.Clock.Now())
-	out.Plan, err = s.Intakes[c.Kind].PlanDays(procedure.Planning{
+	out.Plan, err = s.Intakes[c.Kind].PlanDays(schedule.Planning{
 		Calendar: cal,
 		Filed:    out.Filed,
 		Form:     out.Form,
@@ -113,7 +114,7 @@ func (s *Service) FiledForm(ctx context.Context, number string) (procedure.Filin
 // markDays returns a plan's steps sorted by day, each with its state (done, late, today, coming) and the plan's warning
 // about it (Risk). done is the result of stageEndDays. A step without a stage is done once its day has passed or a
 // later stage has finished.
-func markDays(plan procedure.DayPlan, done map[string]calendar.Date, today calendar.Date) []DayMark {
+func markDays(plan schedule.DayPlan, done map[string]calendar.Date, today calendar.Date) []DayMark {
 	steps := plan.Steps
 	last := -1
 	for i, s := range steps {

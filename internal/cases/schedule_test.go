@@ -10,6 +10,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/schedule"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 )
@@ -17,11 +18,11 @@ import (
 func TestDaysAreMarked(t *testing.T) {
 	t.Parallel()
 	at := func(day string) calendar.Date { d, err := calendar.ParseDate(day); require.NoError(t, err); return d }
-	step := func(stage, day string) procedure.DayStep {
-		return procedure.DayStep{Key: stage + day, Stage: stage, Day: at(day)}
+	step := func(stage, day string) schedule.DayStep {
+		return schedule.DayStep{Key: stage + day, Stage: stage, Day: at(day)}
 	}
 
-	steps := []procedure.DayStep{
+	steps := []schedule.DayStep{
 		step("audit", "2026-10-08"),
 		step("", "2026-10-09"),
 		step("committee", "2026-10-13"),
@@ -32,7 +33,7 @@ func TestDaysAreMarked(t *testing.T) {
 	}
 
 	states := map[string]string{}
-	for _, m := range markDays(procedure.DayPlan{Steps: steps}, map[string]calendar.Date{
+	for _, m := range markDays(schedule.DayPlan{Steps: steps}, map[string]calendar.Date{
 		"audit":     at("2026-10-08"),
 		"committee": at("2026-10-12"),
 	}, at("2026-10-17")) {
@@ -106,11 +107,11 @@ func TestWhenAStepOfAScheduleIsDone(t *testing.T) {
 	t.Parallel()
 	today := casestest.InOctober(15)
 	done := map[string]calendar.Date{"": today, "roll": today}
-	step := func(stage string, day int, isDone *bool) procedure.DayStep {
-		return procedure.DayStep{Stage: stage, Day: casestest.InOctober(day), Done: isDone}
+	step := func(stage string, day int, isDone *bool) schedule.DayStep {
+		return schedule.DayStep{Stage: stage, Day: casestest.InOctober(day), Done: isDone}
 	}
-	states := func(steps ...procedure.DayStep) string {
-		marks := markDays(procedure.DayPlan{Steps: steps}, done, today)
+	states := func(steps ...schedule.DayStep) string {
+		marks := markDays(schedule.DayPlan{Steps: steps}, done, today)
 		return strings.Join(slicex.Map(marks, func(m DayMark) string { return m.State }), " ")
 	}
 	roll := step("roll", 20, nil)
@@ -127,8 +128,8 @@ func TestWhenAStepOfAScheduleIsDone(t *testing.T) {
 
 func TestOnlyAnOpenStepShowsWhatTheLawHasAgainstIt(t *testing.T) {
 	t.Parallel()
-	plan := procedure.DayPlan{
-		Steps: []procedure.DayStep{
+	plan := schedule.DayPlan{
+		Steps: []schedule.DayStep{
 			{Key: "roll", Stage: "roll"},
 			{Key: "vote", Stage: "vote"},
 			{Key: "end", Stage: "end"},

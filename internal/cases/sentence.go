@@ -9,15 +9,16 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/wording"
 	"gongzhi/internal/record"
 )
 
 // describeCase returns the status sentence of a case's page: who or what the case waits for, or how it ended.
 func (s *Service) describeCase(
 	ctx context.Context, loaded Loaded, waits []record.Wait, cal *calendar.Calendar,
-) (_ procedure.Sentence, err error) {
+) (_ wording.Sentence, err error) {
 	now := s.Clock.Now()
-	sit := procedure.Situation{
+	sit := wording.Situation{
 		Now:       now,
 		State:     loaded.Case.State,
 		Ending:    cmp.Or(loaded.Case.EndName, loaded.Proc.Ending(loaded.Case.State)),
@@ -49,11 +50,11 @@ func (s *Service) describeCase(
 
 		p.Pause = s.taskPause(t, loaded.deadlines, cal)
 		if p.Disabled, err = s.hasOnlyDisabledHolders(ctx, t); err != nil {
-			return procedure.Sentence{}, err
+			return wording.Sentence{}, err
 		}
 		if t.Escalated != "" {
 			if p.EscalatedAt, err = s.escalatedAt(ctx, t); err != nil {
-				return procedure.Sentence{}, err
+				return wording.Sentence{}, err
 			}
 		}
 
@@ -112,9 +113,9 @@ func (loaded Loaded) listOpenWaits(waits []record.Wait) (open []procedure.Waitin
 }
 
 // withWaitNotes returns said, followed by what p says of the open waits: see procedure.WaitTexts.Meanwhile.
-func withWaitNotes(said procedure.Sentence, p procedure.Procedure, waits []record.Wait) procedure.Sentence {
+func withWaitNotes(said wording.Sentence, p procedure.Procedure, waits []record.Wait) wording.Sentence {
 	for _, w := range waits {
-		note := procedure.Phrase{Text: p.Meanwhile[w.What]}
+		note := wording.Phrase{Text: p.Meanwhile[w.What]}
 		if w.Closed == nil && note.Text != "" && !slices.Contains(said.Parts, note) {
 			said.Text, said.Parts = said.Text+note.Text, append(said.Parts, note)
 		}
@@ -131,26 +132,26 @@ func (loaded Loaded) waitsForCorrection(t record.Task) bool {
 
 // describePlannedStart returns the status sentence of a case whose first open wait is listed in p.Beginnings, or is an
 // execution without an end date. For any other case it returns false.
-func describePlannedStart(p procedure.Procedure, waits []record.Wait, now time.Time) (procedure.Sentence, bool) {
+func describePlannedStart(p procedure.Procedure, waits []record.Wait, now time.Time) (wording.Sentence, bool) {
 	i := slices.IndexFunc(waits, func(w record.Wait) bool { return w.Closed == nil })
 	if i < 0 {
-		return procedure.Sentence{}, false
+		return wording.Sentence{}, false
 	}
 
 	w := waits[i]
 	if w.What == "execution" && w.Outside && w.Until == nil {
 		const text = "长期执行，无结束日期。"
-		return procedure.Sentence{Text: text, Parts: []procedure.Phrase{{Text: text}}, Tone: procedure.ToneNormal}, true
+		return wording.Sentence{Text: text, Parts: []wording.Phrase{{Text: text}}, Tone: wording.ToneNormal}, true
 	}
 	if w.Until == nil || p.Beginnings[w.What] == "" {
-		return procedure.Sentence{}, false
+		return wording.Sentence{}, false
 	}
 
 	lead := "当前等待至 "
 	day := calendar.DateOf(*w.Until).Seen(now)
 	rest := " " + p.Beginnings[w.What] + "。"
-	parts := []procedure.Phrase{{Text: lead}, {Text: day, Strong: true}, {Text: rest}}
-	return procedure.Sentence{Text: lead + day + rest, Parts: parts, Tone: procedure.ToneNormal}, true
+	parts := []wording.Phrase{{Text: lead}, {Text: day, Strong: true}, {Text: rest}}
+	return wording.Sentence{Text: lead + day + rest, Parts: parts, Tone: wording.ToneNormal}, true
 }
 
 // findRefusalReason returns the opinion of the answer that has refused or rejected the case, or "" if no answer has. A
@@ -205,8 +206,8 @@ func isOpenWaitForChild(w record.Wait) bool {
 // describeAwaitedChild returns the sentence of a case that waits for its children: who is awaited in the child that is
 // due first. It returns own if the session sees no open child.
 func (s *Service) describeAwaitedChild(
-	ctx context.Context, loaded Loaded, own procedure.Sentence, cal *calendar.Calendar,
-) (procedure.Sentence, error) {
+	ctx context.Context, loaded Loaded, own wording.Sentence, cal *calendar.Calendar,
+) (wording.Sentence, error) {
 	family, err := s.Reader.Family(ctx, loaded.Who.Scope, loaded.Case.Number)
 	if err != nil || family == nil {
 		return own, err
@@ -219,7 +220,7 @@ func (s *Service) describeAwaitedChild(
 	}
 
 	first := slices.MinFunc(open, func(a, b record.Case) int {
-		return cmp.Or(compareByDue(procedure.Pending{Due: a.NextDue}, procedure.Pending{Due: b.NextDue}),
+		return cmp.Or(compareByDue(wording.Pending{Due: a.NextDue}, wording.Pending{Due: b.NextDue}),
 			b.OpenTasks-a.OpenTasks)
 	})
 	child, err := s.load(ctx, first.Number, true)
@@ -241,12 +242,12 @@ func (s *Service) describeAwaitedChild(
 	}
 
 	said.Text = lead + said.Text
-	said.Parts = append([]procedure.Phrase{{Text: lead}}, said.Parts...)
+	said.Parts = append([]wording.Phrase{{Text: lead}}, said.Parts...)
 	return said, err
 }
 
 // compareByDue orders open tasks by deadline. Those without one come last, by their expected day.
-func compareByDue(a, b procedure.Pending) int {
+func compareByDue(a, b wording.Pending) int {
 	switch {
 	case a.Due == nil && b.Due == nil:
 		return b.Expected.DaysUntil(a.Expected)
@@ -259,9 +260,9 @@ func compareByDue(a, b procedure.Pending) int {
 }
 
 // pendingTask converts an open task to the input of a status sentence.
-func (s *Service) pendingTask(t record.Task, cal *calendar.Calendar) procedure.Pending {
+func (s *Service) pendingTask(t record.Task, cal *calendar.Calendar) wording.Pending {
 	expected, _ := calendar.ParseDate(t.Expected) // zero if it has none
-	return procedure.Pending{
+	return wording.Pending{
 		Holder:    t.Holder,
 		Stage:     t.Stage,
 		Title:     t.Title,
@@ -281,7 +282,7 @@ func (s *Service) pendingTask(t record.Task, cal *calendar.Calendar) procedure.P
 }
 
 // taskPause returns the pause of a task's clock, or nil if the clock is not paused.
-func (s *Service) taskPause(t record.Task, deadlines []record.Deadline, cal *calendar.Calendar) *procedure.Standing {
+func (s *Service) taskPause(t record.Task, deadlines []record.Deadline, cal *calendar.Calendar) *wording.Standing {
 	if !t.Paused {
 		return nil
 	}

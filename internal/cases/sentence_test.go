@@ -12,6 +12,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/wording"
 	"gongzhi/internal/record"
 )
 
@@ -83,7 +84,7 @@ func TestAPostIsNamedIfItsUnitDoesNotSayWhoIsMeant(t *testing.T) {
 
 func TestTheTaskThatIsDueFirstIsNamedFirst(t *testing.T) {
 	t.Parallel()
-	inOrder := []procedure.Pending{
+	inOrder := []wording.Pending{
 		{Due: new(noonOf(20))},
 		{Due: new(noonOf(21))},
 		{Expected: casestest.InOctober(16)},
@@ -139,14 +140,14 @@ func TestAPausedTaskShowsThePauseOfItsOwnClock(t *testing.T) {
 		return func(w *workplace) { w.Deadlines = deadlines }
 	}
 	own := clockOf("review", "paused")
-	want := &procedure.Standing{
+	want := &wording.Standing{
 		Who:   "review paused",
 		For:   "补材料",
 		Since: noonOf(14),
 		Basis: "第八条",
 		Left:  calendar.Left{Unit: calendar.Workday, N: 3, Open: true},
 	}
-	rule := serviceRuleOf(t, func(w *workplace) (*procedure.Standing, error) {
+	rule := serviceRuleOf(t, func(w *workplace) (*wording.Standing, error) {
 		return w.service.taskPause(*w.Review(), w.Deadlines, calendar.Official()), nil
 	}, func(w *workplace) { w.Review().Clock, w.Review().Paused = "review", true })
 
@@ -222,7 +223,7 @@ func TestAPauseASuspensionOrAnEndComesBeforeAWait(t *testing.T) {
 		return func(w *workplace) { w.Deadlines = []record.Deadline{paused} }
 	}
 	suspension := &procedure.Suspension{By: "冯", Since: noonOf(14), Why: "待查"}
-	suspended := procedure.Situation{State: procedure.Running, Now: noonOf(15), Suspended: suspension}.Say().Text
+	suspended := wording.Situation{State: procedure.Running, Now: noonOf(15), Suspended: suspension}.Say().Text
 	rule := serviceRuleOf(t, func(w *workplace) (string, error) {
 		loaded := Loaded{Proc: w.Grant, Case: w.Case, Tasks: w.Tasks, deadlines: w.Deadlines}
 		waits := []record.Wait{{What: "execution", Outside: true}}
@@ -249,7 +250,7 @@ func TestTheSentenceSaysOnceWhatHoldsDuringAnOpenWait(t *testing.T) {
 	}
 	waits[0].Closed = new(time.Time{})
 
-	said := withWaitNotes(procedure.Sentence{Text: "当前等待。"}, p, waits)
+	said := withWaitNotes(wording.Sentence{Text: "当前等待。"}, p, waits)
 	require.Equal(t, "当前等待。暂停履行。", said.Text)
-	require.Equal(t, []procedure.Phrase{{Text: "暂停履行。"}}, said.Parts)
+	require.Equal(t, []wording.Phrase{{Text: "暂停履行。"}}, said.Parts)
 }

@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/record"
 )
 
@@ -142,7 +143,7 @@ func (s *Service) checkDecidedForm(
 	}
 
 	if why, isRefused := edited.check.Refuses[answer.Answer]; isRefused {
-		return blockedFilingError(procedure.Check{Findings: []procedure.Finding{why}})
+		return blockedFilingError(hook.Check{Findings: []procedure.Finding{why}})
 	}
 	if !edited.check.OK {
 		return blockedFilingError(edited.check)

@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 )
@@ -17,7 +18,7 @@ type SheetCase struct {
 	Detail *CaseDetail
 	// Brief is that of the meeting's task with its warnings, even if the task is not open yet. Only a case that is
 	// ready for the meeting has one.
-	Brief procedure.Brief
+	Brief hook.Brief
 	// IsReady is set while the case is being reviewed or decided. EarliestDay is then the first day of its meeting.
 	IsReady     bool
 	EarliestDay calendar.Date
@@ -120,10 +121,10 @@ func (loaded Loaded) usesSheet() bool {
 }
 
 // loadMeetingBrief returns the brief that the meeting's task has, or will have.
-func (s *Service) loadMeetingBrief(ctx context.Context, loaded Loaded, d *CaseDetail) (procedure.Brief, error) {
+func (s *Service) loadMeetingBrief(ctx context.Context, loaded Loaded, d *CaseDetail) (hook.Brief, error) {
 	events, err := s.loadBriefEvents(ctx, loaded.Case)
 	if err != nil {
-		return procedure.Brief{}, err
+		return hook.Brief{}, err
 	}
 
 	stage, _ := loaded.Proc.Stage(loaded.secretariat.Stage)

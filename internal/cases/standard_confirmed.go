@@ -6,6 +6,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 )
@@ -45,10 +46,10 @@ func (s *Service) loadStandard(ctx context.Context, c record.Case, version int) 
 
 // findIntakeAt returns the intake that reads the form of a stage. It has the figures of a due standard if they decide
 // how the case goes on.
-func (s *Service) findIntakeAt(ctx context.Context, loaded Loaded, stage string) (procedure.Intake, error) {
+func (s *Service) findIntakeAt(ctx context.Context, loaded Loaded, stage string) (hook.Intake, error) {
 	standard, err := s.findDueStandard(ctx, loaded.Case)
 	if err != nil {
-		return procedure.Intake{}, err
+		return hook.Intake{}, err
 	}
 	if standard != nil && standard.IsComputedAt(stage) {
 		return s.Invoices().WithCheck(standard.Rebased().Intake(s.FormReads), loaded.Proc), nil

@@ -12,6 +12,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases/damage"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/wording"
 	"gongzhi/internal/record"
 )
 
@@ -99,7 +100,7 @@ func newUnreadableRow(t record.Task) TaskRow {
 	}
 	return TaskRow{
 		Task:     TaskView{Task: bare},
-		Sentence: procedure.Sentence{Text: text, Parts: []procedure.Phrase{{Text: text}}, Tone: procedure.ToneRed},
+		Sentence: wording.Sentence{Text: text, Parts: []wording.Phrase{{Text: text}}, Tone: wording.ToneRed},
 	}
 }
 
@@ -278,7 +279,7 @@ func (s *Service) Task(ctx context.Context, id string) (*TaskDetail, error) {
 // describeTask returns the status sentence of a task. disabled means that all accounts of its holder are disabled.
 func (s *Service) describeTask(
 	t record.Task, disabled bool, deadlines []record.Deadline, cal *calendar.Calendar,
-) procedure.Sentence {
+) wording.Sentence {
 	if t.Unfinished() {
 		p := s.pendingTask(t, cal)
 		p.Pause, p.Disabled = s.taskPause(t, deadlines, cal), disabled
@@ -292,13 +293,13 @@ func (s *Service) describeTask(
 		text += "（" + ClockTime(*t.ClosedAt, s.Clock.Now()) + "）"
 	}
 	text += "。"
-	return procedure.Sentence{Text: text, Parts: []procedure.Phrase{{Text: text}}, Tone: procedure.ToneDone}
+	return wording.Sentence{Text: text, Parts: []wording.Phrase{{Text: text}}, Tone: wording.ToneDone}
 }
 
 // pauseOf describes a paused deadline for a status sentence: whom it waits for, why, since when, and how
 // much time is left.
-func pauseOf(d record.Deadline, now time.Time, cal *calendar.Calendar) *procedure.Standing {
-	st := &procedure.Standing{
+func pauseOf(d record.Deadline, now time.Time, cal *calendar.Calendar) *wording.Standing {
+	st := &wording.Standing{
 		Who:   d.WaitFor,
 		For:   procedure.GroundTitle(d.Ground),
 		Basis: d.Basis.Text,

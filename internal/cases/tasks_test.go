@@ -12,6 +12,8 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
+	"gongzhi/internal/procedure/wording"
 	"gongzhi/internal/record"
 )
 
@@ -143,7 +145,7 @@ func TestOnlyWhoDecidesATaskLearnsWhomItIsAbout(t *testing.T) {
 	t.Parallel()
 	named := func(name string) func(*workplace) {
 		return func(w *workplace) {
-			w.SetIntake(func(intake *procedure.Intake) {
+			w.SetIntake(func(intake *hook.Intake) {
 				intake.NameSubject = func(context.Context, string, string, string) (string, error) { return name, nil }
 			})
 		}
@@ -193,7 +195,7 @@ func TestALatePaymentStaysLateForANewPayer(t *testing.T) {
 		w.Review().Day, w.Review().Due = "2026-10-15", new(casestest.InOctober(15).End())
 		w.Review().Overdue = &procedure.Overdue{Day: "2026-10-13", Due: casestest.InOctober(13).End()}
 	})
-	late := &procedure.TimeLeft{Text: "超期 2 个工作日", Tone: procedure.ToneRed, Late: true}
+	late := &wording.TimeLeft{Text: "超期 2 个工作日", Tone: wording.ToneRed, Late: true}
 
 	rule.gives(&PaymentDay{Day: "2026-10-13", Left: late}, "the task has reached him after its day")
 	rule.gives(nil, "it has reached him in time", func(w *workplace) { w.Review().Overdue = nil })
@@ -212,7 +214,7 @@ func TestOnlyAnOpenTaskShowsItsTimeAndItsRequest(t *testing.T) {
 	officeAgreed(s)
 	answered := service.taskView(s.Loaded, *s.task, calendar.Official())
 
-	assert.Equal(t, &procedure.TimeLeft{Text: "今天到期", Tone: procedure.ToneYellow}, open.Left)
+	assert.Equal(t, &wording.TimeLeft{Text: "今天到期", Tone: wording.ToneYellow}, open.Left)
 	assert.Equal(t, &Asked{By: "赵", How: procedure.ActAddBefore.Title(), Text: "请把关"}, open.Asked)
 	assert.Equal(t, procedure.AsksOpinion, open.Does)
 	assert.False(t, open.Provisional, "the holidays of its year are known")

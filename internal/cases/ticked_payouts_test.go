@@ -12,6 +12,7 @@ import (
 	"gongzhi/internal/payments/money"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/record"
 )
 
@@ -101,7 +102,7 @@ func TestAPayoutNamesBankAndAccountAsABankTakesThem(t *testing.T) {
 func TestWhatKeepsAPaymentOffTheList(t *testing.T) {
 	t.Parallel()
 	payment := money.NewPayment(
-		procedure.Procedure{}, procedure.Intake{}, nil, procedure.Stage{}, procedure.Set{}, procedure.Actor{}, nil,
+		procedure.Procedure{}, hook.Intake{}, nil, procedure.Stage{}, procedure.Set{}, procedure.Actor{}, nil,
 	)
 	open := record.Task{State: record.TaskOpen}
 

@@ -6,6 +6,8 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/cases/awaited"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
+	"gongzhi/internal/procedure/wording"
 	"gongzhi/internal/record"
 )
 
@@ -35,18 +37,18 @@ type ProcedureHead struct {
 // TaskView is a task, whether the session may act on it, and for whom.
 type TaskView struct {
 	record.Task
-	My          bool                `json:"my" doc:"whether the session may act on the task"`
-	For         string              `json:"for,omitempty" doc:"the person whom the session represents on the task (代理): 示例-魏街（望潮街道办事处）"`
-	Left        *procedure.TimeLeft `json:"left,omitempty" doc:"the time left until the task's deadline, in the unit of the deadline"`
-	Awaited     *Awaited            `json:"awaited,omitempty" doc:"the people who have the open task, and how they were reminded; only for staff, on the page of a case and in lists"`
-	AlsoFor     []string            `json:"also_for,omitempty" doc:"the other units for which the same person answered in this segment; on the page of a case only"`
-	Asked       *Asked              `json:"asked,omitempty" doc:"the sender and the message, if somebody has sent the task to its holder"`
-	UI          json.RawMessage     `json:"ui,omitempty" doc:"the layout of the form with which the session answers this task"`
-	Values      map[string]any      `json:"values,omitempty" doc:"the values that have been entered for the task's unit or period; only for the session's open task for one unit or period"`
-	Kept        *KeptAnswer         `json:"kept,omitempty" doc:"the input that the session typed into the task's form when its answer was refused, or else the entry that was returned to this task"`
-	Preparation *PreparationView    `json:"preparation,omitempty" doc:"an assistant's answer that waits for the session to submit it"`
-	Brief       *procedure.Brief    `json:"brief,omitempty" doc:"the facts that the decision needs; only for the session's open tasks, and only on the page of a case"`
-	Changes     []FormChange        `json:"changes,omitempty" doc:"the values of the form that have been replaced, newest first; with brief only"`
+	My          bool              `json:"my" doc:"whether the session may act on the task"`
+	For         string            `json:"for,omitempty" doc:"the person whom the session represents on the task (代理): 示例-魏街（望潮街道办事处）"`
+	Left        *wording.TimeLeft `json:"left,omitempty" doc:"the time left until the task's deadline, in the unit of the deadline"`
+	Awaited     *Awaited          `json:"awaited,omitempty" doc:"the people who have the open task, and how they were reminded; only for staff, on the page of a case and in lists"`
+	AlsoFor     []string          `json:"also_for,omitempty" doc:"the other units for which the same person answered in this segment; on the page of a case only"`
+	Asked       *Asked            `json:"asked,omitempty" doc:"the sender and the message, if somebody has sent the task to its holder"`
+	UI          json.RawMessage   `json:"ui,omitempty" doc:"the layout of the form with which the session answers this task"`
+	Values      map[string]any    `json:"values,omitempty" doc:"the values that have been entered for the task's unit or period; only for the session's open task for one unit or period"`
+	Kept        *KeptAnswer       `json:"kept,omitempty" doc:"the input that the session typed into the task's form when its answer was refused, or else the entry that was returned to this task"`
+	Preparation *PreparationView  `json:"preparation,omitempty" doc:"an assistant's answer that waits for the session to submit it"`
+	Brief       *hook.Brief       `json:"brief,omitempty" doc:"the facts that the decision needs; only for the session's open tasks, and only on the page of a case"`
+	Changes     []FormChange      `json:"changes,omitempty" doc:"the values of the form that have been replaced, newest first; with brief only"`
 }
 
 // Asked is who sent a task to its holder and with what message: the question to an added signer (加签), or the reason
@@ -81,7 +83,7 @@ type CaseDetail struct {
 	Case         record.Case        `json:"case" doc:"the case as lists show it"`
 	Procedure    ProcedureHead      `json:"procedure" doc:"the procedure that the case follows"`
 	Matter       procedure.Matter   `json:"matter" doc:"the summary of what the case is about, in one line and a few facts"`
-	Sentence     procedure.Sentence `json:"sentence" doc:"the present status of the case, as a Chinese sentence"`
+	Sentence     wording.Sentence   `json:"sentence" doc:"the present status of the case, as a Chinese sentence"`
 	Awaiting     Awaiting           `json:"awaiting" doc:"the tasks for which the case waits"`
 	Stages       []record.Stage     `json:"stages" doc:"the stages that the case has entered, one item for each round"`
 	Tasks        []TaskView         `json:"tasks" doc:"the tasks of the case, both open and ended"`
@@ -191,26 +193,26 @@ type Ground struct {
 
 // TaskRow is a row of the workbench (工作台).
 type TaskRow struct {
-	Task     TaskView           `json:"task" doc:"the task as the session sees it"`
-	Sentence procedure.Sentence `json:"sentence" doc:"the status of the task, as a Chinese sentence"`
-	Actions  []ActionView       `json:"actions" doc:"the actions that the row offers on the task"`
-	Halted   bool               `json:"halted,omitempty" doc:"whether a technical failure has stopped the task's case"`
-	Payment  *awaited.Payment   `json:"payment,omitempty" doc:"the payment of the session's own open task, as far as it may read it"`
-	PayBy    *PaymentDay        `json:"pay_by,omitempty" doc:"the deadline that is owed to the payee, for an open paying task that was late before it reached its holder"`
-	Batch    *BatchOffer        `json:"batch,omitempty" doc:"the terms on which the approval or the payment of a designed procedure is answered together with others; only if the request has batch=true"`
+	Task     TaskView         `json:"task" doc:"the task as the session sees it"`
+	Sentence wording.Sentence `json:"sentence" doc:"the status of the task, as a Chinese sentence"`
+	Actions  []ActionView     `json:"actions" doc:"the actions that the row offers on the task"`
+	Halted   bool             `json:"halted,omitempty" doc:"whether a technical failure has stopped the task's case"`
+	Payment  *awaited.Payment `json:"payment,omitempty" doc:"the payment of the session's own open task, as far as it may read it"`
+	PayBy    *PaymentDay      `json:"pay_by,omitempty" doc:"the deadline that is owed to the payee, for an open paying task that was late before it reached its holder"`
+	Batch    *BatchOffer      `json:"batch,omitempty" doc:"the terms on which the approval or the payment of a designed procedure is answered together with others; only if the request has batch=true"`
 }
 
 // PaymentDay is the deadline that is owed to a payee.
 type PaymentDay struct {
-	Day  string              `json:"day" doc:"the last day for paying the payee, as YYYY-MM-DD"`
-	Left *procedure.TimeLeft `json:"left,omitempty" doc:"the time left until that day, or by which it has passed"`
+	Day  string            `json:"day" doc:"the last day for paying the payee, as YYYY-MM-DD"`
+	Left *wording.TimeLeft `json:"left,omitempty" doc:"the time left until that day, or by which it has passed"`
 }
 
 // TaskDetail is a task with all its actions.
 type TaskDetail struct {
-	Task     TaskView           `json:"task"`
-	Sentence procedure.Sentence `json:"sentence"`
-	Actions  []ActionView       `json:"actions"`
+	Task     TaskView         `json:"task"`
+	Sentence wording.Sentence `json:"sentence"`
+	Actions  []ActionView     `json:"actions"`
 }
 
 // EventView is one line of the record with its sentence.
@@ -291,11 +293,11 @@ func (r *FilingResult) SetPollPath(commands string) (pending bool) {
 // NoticeView is a notice with its current status for the reader.
 type NoticeView struct {
 	record.Notice
-	DistrictName string              `json:"district_name" doc:"the name of the district to which the notice belongs"`
-	Open         bool                `json:"open" doc:"whether the notice is still displayed and in force, or objections are still taken"`
-	MayObject    bool                `json:"may_object" doc:"whether the session may object to the notice now"`
-	ObjectLeft   *procedure.TimeLeft `json:"object_left,omitempty" doc:"the time left for objections"`
-	CaseVisible  bool                `json:"case_visible" doc:"whether the session may open the case"`
-	PublicPage   string              `json:"public_page,omitempty" doc:"the page on which everybody reads the vote or the election that the notice belongs to; empty if it belongs to none"`
-	PublicLink   string              `json:"public_link,omitempty" doc:"the address in public_page as a whole URL, for a code on paper; only of a single notice"`
+	DistrictName string            `json:"district_name" doc:"the name of the district to which the notice belongs"`
+	Open         bool              `json:"open" doc:"whether the notice is still displayed and in force, or objections are still taken"`
+	MayObject    bool              `json:"may_object" doc:"whether the session may object to the notice now"`
+	ObjectLeft   *wording.TimeLeft `json:"object_left,omitempty" doc:"the time left for objections"`
+	CaseVisible  bool              `json:"case_visible" doc:"whether the session may open the case"`
+	PublicPage   string            `json:"public_page,omitempty" doc:"the page on which everybody reads the vote or the election that the notice belongs to; empty if it belongs to none"`
+	PublicLink   string            `json:"public_link,omitempty" doc:"the address in public_page as a whole URL, for a code on paper; only of a single notice"`
 }

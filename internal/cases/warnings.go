@@ -8,6 +8,7 @@ import (
 	"gongzhi/internal/payments/money"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/record"
 )
 
@@ -113,7 +114,7 @@ func (loaded Loaded) lastApplicationCommand(filing record.Filing) string {
 // listWarnings returns the standing doubts on which the holder of a task at a stage can act. A task with a choice of
 // answers also gets such warnings on the application, until the case has published a notice or is being carried out.
 func listWarnings(
-	d *CaseDetail, t record.Task, stage procedure.Stage, warned procedure.WarnedStages,
+	d *CaseDetail, t record.Task, stage procedure.Stage, warned hook.WarnedStages,
 ) (found procedure.Findings) {
 	if len(t.Answers()) > 1 && d.Case.State == procedure.Running && len(d.Notices) == 0 {
 		found = slices.DeleteFunc(slices.Clone(d.Filing.Warnings), func(f procedure.Finding) bool {
@@ -134,7 +135,7 @@ func listWarnings(
 // dropOthersWarnings removes from the findings about a stage's form the warnings that are limited to other stages and
 // concern a field which this one cannot write. It keeps the doubts, because the answer stores them.
 func dropOthersWarnings(
-	found []procedure.Finding, p procedure.Procedure, stage string, warned procedure.WarnedStages,
+	found []procedure.Finding, p procedure.Procedure, stage string, warned hook.WarnedStages,
 ) []procedure.Finding {
 	return slices.DeleteFunc(found, func(f procedure.Finding) bool {
 		isForOthers := f.Level == procedure.Warn && !f.Doubt && warned.Excludes(f.Code, stage)

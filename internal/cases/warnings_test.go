@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/record"
 )
 
@@ -38,7 +39,7 @@ func TestAnApprovalIsCheckedAgainstTodaysFacts(t *testing.T) {
 	t.Parallel()
 	finds := func(level procedure.Weight) func(*workplace) {
 		return func(w *workplace) {
-			w.SetIntake(func(intake *procedure.Intake) {
+			w.SetIntake(func(intake *hook.Intake) {
 				intake.Recheck = func(context.Context, string, string) (procedure.Findings, error) {
 					return procedure.Findings{{Level: level, Code: "list.taken"}}, nil
 				}

@@ -7,6 +7,8 @@ import (
 	"strings"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
+	"gongzhi/internal/procedure/jsontree"
 	"gongzhi/internal/record"
 )
 
@@ -56,8 +58,8 @@ func (r tableRow) count(c procedure.RollNames) json.RawMessage {
 
 // hasSameName reports whether two rows are about one thing or person. Numbers on the roll tell namesakes apart.
 func (r tableRow) hasSameName(other tableRow) bool {
-	areNamesakes := r["no"] != nil && other["no"] != nil && !procedure.IsSameJSON(r["no"], other["no"])
-	return procedure.IsSameJSON(r["name"], other["name"]) && !areNamesakes
+	areNamesakes := r["no"] != nil && other["no"] != nil && !jsontree.IsSameJSON(r["no"], other["no"])
+	return jsontree.IsSameJSON(r["name"], other["name"]) && !areNamesakes
 }
 
 // listNames returns the names in some columns of a form.
@@ -142,7 +144,7 @@ func (r tableRow) restore(was tableRow, c procedure.RollNames) {
 		return
 	}
 
-	if procedure.IsSameJSON(r[c.Count], was.count(c)) {
+	if jsontree.IsSameJSON(r[c.Count], was.count(c)) {
 		delete(r, c.Count)
 		if typed := was[c.Count]; typed != nil {
 			r[c.Count] = typed
@@ -165,7 +167,7 @@ func findStoredRow(stored, sent []tableRow, i int, c procedure.RollNames) tableR
 		return nil
 	}
 
-	hasSameNumber := sent[i]["no"] != nil && procedure.IsSameJSON(sent[i]["no"], stored[i]["no"])
+	hasSameNumber := sent[i]["no"] != nil && jsontree.IsSameJSON(sent[i]["no"], stored[i]["no"])
 	if sent[i][c.Count] != nil || hasSameNumber {
 		return stored[i]
 	}
@@ -205,5 +207,5 @@ func (s *Service) maskRefusal(ctx context.Context, loaded Loaded, refusal error)
 	if slices.EqualFunc(found, masked, func(a, b procedure.Finding) bool { return a.Message == b.Message }) {
 		return refusal
 	}
-	return blockedFilingError(procedure.Check{Findings: masked})
+	return blockedFilingError(hook.Check{Findings: masked})
 }

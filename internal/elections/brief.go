@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/slicex"
 	"gongzhi/rules"
 )
@@ -16,9 +16,9 @@ import (
 
 // Brief returns the result of the counts that are in force as the rulings have left it, with the votes that a recount
 // has changed. It is empty before the first count.
-func (s State) Brief(mode rules.ElectionMode, rulings Rulings) procedure.Brief {
+func (s State) Brief(mode rules.ElectionMode, rulings Rulings) hook.Brief {
 	if rulings.Void() {
-		return procedure.Brief{Headline: "选举无效", Note: strings.Join(rulings.DescribeChanges(), "")}
+		return hook.Brief{Headline: "选举无效", Note: strings.Join(rulings.DescribeChanges(), "")}
 	}
 
 	standing := slices.DeleteFunc(s.Standing(), func(c Count) bool { return c.Tally == nil })
@@ -38,10 +38,10 @@ func (s State) Brief(mode rules.ElectionMode, rulings Rulings) procedure.Brief {
 }
 
 // listRecountedVotes returns the votes in which a count differs from the first that was announced of its ballot.
-func (s State) listRecountedVotes(now Count) procedure.BriefTable {
-	table := procedure.BriefTable{
+func (s State) listRecountedVotes(now Count) hook.BriefTable {
+	table := hook.BriefTable{
 		Title: fmt.Sprintf("第 %d 次投票公布后更正的得票", now.Ballot),
-		Columns: []procedure.BriefColumn{
+		Columns: []hook.BriefColumn{
 			{Title: "职务"},
 			{Title: "姓名", Main: true},
 			{Title: "更正前", Numeric: true},
@@ -63,7 +63,7 @@ func (s State) listRecountedVotes(now Count) procedure.BriefTable {
 
 // BriefOfTallies returns the result after the ballots of an election or a recall, which are in their order: who is
 // elected with how many votes, the turnout of the last ballot, and what is doubtful in it.
-func BriefOfTallies(tallies []Tally, mode rules.ElectionMode) (b procedure.Brief) {
+func BriefOfTallies(tallies []Tally, mode rules.ElectionMode) (b hook.Brief) {
 	if len(tallies) == 0 {
 		return b
 	}
@@ -98,7 +98,7 @@ func BriefOfTallies(tallies []Tally, mode rules.ElectionMode) (b procedure.Brief
 type personVotes struct {
 	name   string
 	office rules.Office
-	bar    procedure.BriefBar
+	bar    hook.BriefBar
 }
 
 // listVotes returns the votes of everybody whom a ballot names, from the highest office down.
@@ -108,7 +108,7 @@ func listVotes(t Tally) (all []personVotes) {
 			all = append(all, personVotes{
 				name:   test.About,
 				office: o.Office,
-				bar:    procedure.BriefBar{Value: test.Part, Need: min(o.Need, test.Whole+1), Total: test.Whole},
+				bar:    hook.BriefBar{Value: test.Part, Need: min(o.Need, test.Whole+1), Total: test.Whole},
 			})
 		}
 	}
@@ -150,9 +150,9 @@ func listWinners(tallies []Tally) (winners []personVotes) {
 }
 
 // newVotesTable returns a row with a bar for each person. who is the heading of the names.
-func newVotesTable(who string, people []personVotes) procedure.BriefTable {
-	table := procedure.BriefTable{
-		Columns: []procedure.BriefColumn{{Title: "职务"}, {Title: who, Main: true}, {Title: "得票", Numeric: true}},
+func newVotesTable(who string, people []personVotes) hook.BriefTable {
+	table := hook.BriefTable{
+		Columns: []hook.BriefColumn{{Title: "职务"}, {Title: who, Main: true}, {Title: "得票", Numeric: true}},
 	}
 	for _, p := range people {
 		table.AddBarRow(p.bar, p.office.Label(), p.name, rules.Thousands(p.bar.Value))

@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 )
 
 func TestALaterRulingOvertakesTheNoticeOfAnEarlierOne(t *testing.T) {
@@ -30,7 +30,7 @@ func TestALaterRulingOvertakesTheNoticeOfAnEarlierOne(t *testing.T) {
 
 	var got []string
 	for _, r := range all {
-		b, err := procedure.NewNoticeBoard(procedure.Intake{}, nil, nil)
+		b, err := hook.NewNoticeBoard(hook.Intake{}, nil, nil)
 		require.NoError(t, err)
 		all.MarkOwnNotice(b, r.Case)
 		for _, o := range b.Overtakings(r.Notice) {

@@ -4,10 +4,11 @@ import (
 	"slices"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/worklist"
 )
 
 // ItemChange is the change to one item between two versions of a list.
-type ItemChange = procedure.ItemChange
+type ItemChange = worklist.ItemChange
 
 // Diff matches items by number, and returns the additions and changes in the order of to, followed by the removals.
 func Diff(from, to []procedure.ListItem) []ItemChange {

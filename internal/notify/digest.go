@@ -9,6 +9,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/cases/awaited"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 )
@@ -197,7 +198,7 @@ func (m DigestInput) needsDigest(i awaited.Item) bool {
 
 	lastDay := i.Day
 	if i.Deadline { // the holder of a payment that has arrived overdue has a later day than its payee
-		lastDay = calendar.DateOf(procedure.LastMoment(i.Due))
+		lastDay = calendar.DateOf(voting.LastMoment(i.Due))
 	}
 	return !m.hasOwnReminder(i) && IsReminderDay(m.Calendar, lastDay, m.today(), pressing)
 }

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/internal/record"
 )
 
@@ -218,7 +219,7 @@ func (s CaseState) reportClock(e procedure.Event) ([]Message, error) {
 	case e.Type == procedure.ClockPaused && p.Wait != procedure.Applicant && (p.Wait != "" || !e.Actor.IsSystem()):
 		m.Remark = fmt.Sprintf("「%s」暂停计时（%s），恢复后期限顺延。详情请打开办件查看",
 			p.Title, procedure.GroundTitle(p.Ground))
-	case e.Type == procedure.ClockRedated && p.Clock == procedure.VotingClock && e.Actor == procedure.SystemEngine &&
+	case e.Type == procedure.ClockRedated && p.Clock == voting.VotingClock && e.Actor == procedure.SystemEngine &&
 		day > p.Was:
 		m.Kind, m.Subject = VoteNews, "表决期延长"
 		m.Remark = fmt.Sprintf("%s，延至 %s。请继续走访尚未表决的住户。", p.Basis.Text, formatDay(day))

@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/notify"
 	"gongzhi/internal/polls/consent"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 )
@@ -318,7 +319,7 @@ func TestNewsOfClocks(t *testing.T) {
 	}
 
 	vote := later
-	vote.Clock, vote.Basis.Text = procedure.VotingClock, "参与不足"
+	vote.Clock, vote.Basis.Text = voting.VotingClock, "参与不足"
 	earlier := later
 
 	earlier.Was = "2026-09-16"
@@ -454,7 +455,7 @@ func TestAnExtensionIsToldOnceAndNotToItsAuthor(t *testing.T) {
 	s.answer(admission.FormalReview, "sun", 1, procedure.Accept)
 	require.Empty(t, extend("c"), "his own answer has caused it")
 
-	later.Clock = procedure.VotingClock
+	later.Clock = voting.VotingClock
 	s.Case.Initiator = ""
 	list := s.messages(procedure.ClockRedated, procedure.SystemEngine, later)
 	require.Len(t, list, 1, "a schedule has filed the case for a post")

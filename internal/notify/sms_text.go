@@ -6,7 +6,7 @@ import (
 
 	"golang.org/x/text/width"
 
-	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/plaintext"
 )
 
 // An SMS arrives under the platform's sender name, which Chinese SMS show in brackets, but it quotes titles that any
@@ -30,7 +30,7 @@ var webAddress = regexp.MustCompile(`(?i)[a-z][a-z0-9+]*[:：]//[!-(*-~]*` + `|\
 func cleanForSMS(text string) string {
 	text = strings.Map(func(r rune) rune {
 		switch {
-		case procedure.IsInvisible(r):
+		case plaintext.IsInvisible(r):
 			return -1
 		case strings.ContainsRune("【〖〘〚︻︗[［", r):
 			return '（'

@@ -5,7 +5,7 @@ import (
 	"context"
 	"time"
 
-	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/wording"
 	"gongzhi/internal/record"
 )
 
@@ -92,6 +92,6 @@ func newBackgroundFinding(fault record.Fault) Finding {
 		Cause:       fault.Activity,
 		Responsible: technicians,
 		Facts:       facts,
-		Sentence:    plainSentence(text, procedure.ToneRed),
+		Sentence:    plainSentence(text, wording.ToneRed),
 	}
 }

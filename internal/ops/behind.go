@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"gongzhi/internal/cases/damage"
-	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/wording"
 	"gongzhi/internal/record"
 )
 
@@ -127,7 +127,7 @@ func (d Differing) newSharedFinding(
 		Since:       since,
 		Responsible: technicians,
 		Cases:       cases,
-		Sentence:    plainSentence(text, procedure.ToneRed),
+		Sentence:    plainSentence(text, wording.ToneRed),
 	}, err
 }
 
@@ -172,7 +172,7 @@ func (d Differing) extractEngineOnly(
 			Cause:       causeEngineOnly,
 			Since:       slices.MinFunc(waiting, time.Time.Compare),
 			Responsible: technicians,
-			Sentence:    plainSentence(text, procedure.ToneRed),
+			Sentence:    plainSentence(text, wording.ToneRed),
 		})
 	}
 

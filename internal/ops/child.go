@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/internal/platform/each"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/wording"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 )
@@ -54,7 +55,7 @@ func (d ChildDetector) Detect(ctx context.Context, _ time.Time) ([]Finding, erro
 			Since:       first.OpenedAt,
 			Responsible: describeHolder(first.Holder),
 			Unit:        first.Holder.Unit,
-			Sentence: emphasisedSentence(procedure.ToneRed, what+"待 ", describeHolder(first.Holder),
+			Sentence: emphasisedSentence(wording.ToneRed, what+"待 ", describeHolder(first.Holder),
 				" 重新发起或终止本办件。"),
 			Facts: map[string]string{"task": first.ID},
 		}

@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/internal/platform/each"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/wording"
 )
 
 // Circle is how often a case was sent back from one stage to another.
@@ -57,7 +58,7 @@ func (d CirclingDetector) Detect(ctx context.Context, _ time.Time) ([]Finding, e
 			Since:       c.Since,
 			Responsible: cmp.Or(c.Who, c.UnitName),
 			Unit:        c.Unit,
-			Sentence: emphasisedSentence(procedure.ToneYellow, "在「"+to+"」与「"+from+"」之间",
+			Sentence: emphasisedSentence(wording.ToneYellow, "在「"+to+"」与「"+from+"」之间",
 				fmt.Sprintf("退回 %d 次", c.Times), "。"),
 			Facts: map[string]string{"from": c.From, "to": c.To},
 			Cases: []Affected{{Number: c.Case, Title: c.Title}},

@@ -11,6 +11,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/platform/each"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/wording"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 )
@@ -201,7 +202,7 @@ func (n Shown) checkDisplayPeriod(cal *calendar.Calendar, today calendar.Date) (
 			"id":       n.ID,
 		},
 		Sentence: emphasisedSentence(
-			procedure.ToneRed,
+			wording.ToneRed,
 			"「"+n.Title+"」",
 			fmt.Sprintf("公示仅 %s，少于 %s", calendar.Period{N: days, Unit: n.Least.Unit}, n.Least),
 			fmt.Sprintf("（依据：%s）。", n.Basis.Text),
@@ -219,7 +220,7 @@ func (b Begun) newMissingNoticeFinding(d procedure.Display, caseTitle string) Fi
 		Basis:       d.Basis,
 		Cases:       []Affected{{Number: b.Case, Title: caseTitle}},
 		Facts:       map[string]string{FactNotice: d.What, FactTitle: d.Title},
-		Sentence: emphasisedSentence(procedure.ToneRed, "「"+caseTitle+"」的", d.Title,
+		Sentence: emphasisedSentence(wording.ToneRed, "「"+caseTitle+"」的", d.Title,
 			fmt.Sprintf("未按时公布，「%s」已开始（依据：%s）。", b.Title, d.Basis.Text)),
 	}
 }

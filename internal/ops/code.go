@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/wording"
 	"gongzhi/internal/record"
 )
 
@@ -75,7 +75,7 @@ func (d Failing) Detect(ctx context.Context, _ time.Time) ([]Finding, error) {
 			Responsible: technicians,
 			Cases:       cases,
 			Facts:       facts[cause],
-			Sentence:    plainSentence(what+"，"+describeHalted(len(cases))+"。", procedure.ToneRed),
+			Sentence:    plainSentence(what+"，"+describeHalted(len(cases))+"。", wording.ToneRed),
 		})
 	}
 

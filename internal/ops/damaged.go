@@ -12,6 +12,7 @@ import (
 	"gongzhi/internal/cases/damage"
 	"gongzhi/internal/platform/each"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/wording"
 	"gongzhi/internal/slicex"
 )
 
@@ -74,7 +75,7 @@ func (d UnreadableDetector) Detect(ctx context.Context, _ time.Time) (found []Fi
 		found = append(found, Finding{
 			Cause:       causeRest,
 			Responsible: technicians,
-			Sentence:    plainSentence(text, procedure.ToneRed),
+			Sentence:    plainSentence(text, wording.ToneRed),
 		})
 	}
 	return found, err
@@ -145,7 +146,7 @@ func (d UnreadableDetector) checkSuspect(ctx context.Context, number string, isC
 		Responsible: technicians,
 		Cases:       cases,
 		Facts:       facts,
-		Sentence:    plainSentence("办件 "+number+" 的"+damage.Title+"："+advice, procedure.ToneRed),
+		Sentence:    plainSentence("办件 "+number+" 的"+damage.Title+"："+advice, wording.ToneRed),
 	}}, nil
 }
 

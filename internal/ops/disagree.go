@@ -10,6 +10,7 @@ import (
 
 	"gongzhi/internal/cases/damage"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/wording"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 )
@@ -254,6 +255,6 @@ func (d Differing) compareCase(ctx context.Context, number string, since time.Ti
 		Cases:       cases,
 		Facts:       map[string]string{FactCase: number, "record": says, "engine": does},
 		Sentence: plainSentence(fmt.Sprintf("办件 %s：记录显示%s，引擎显示%s。", number, says, does),
-			procedure.ToneRed),
+			wording.ToneRed),
 	}}, who, err
 }

@@ -8,7 +8,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/cases/awaited"
-	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/wording"
 	"gongzhi/internal/slicex"
 )
 
@@ -105,18 +105,18 @@ func newDutyFinding(d awaited.Duty, kind Kind, now time.Time) Finding {
 		if d.HasDeadline {
 			why += "该项工作应于" + d.Day.Seen(now) + "前完成。"
 		}
-		f.Sentence = emphasisedSentence(procedure.ToneRed, what+"无人可办：", describePost(holder), why)
+		f.Sentence = emphasisedSentence(wording.ToneRed, what+"无人可办：", describePost(holder), why)
 	case Overdue:
 		f.Since = d.Day.End()
 		days := d.Day.DaysUntil(calendar.DateOf(now))
-		f.Sentence = emphasisedSentence(procedure.ToneRed, "", f.Responsible,
+		f.Sentence = emphasisedSentence(wording.ToneRed, "", f.Responsible,
 			fmt.Sprintf("超期 %d 日未办%s，应于%s前完成。", days, what, d.Day.Seen(now)))
 		if d.BecamePayableLate() {
 			f.Sentence = describeEarlierDelay(fmt.Sprintf("%s超期 %d 日", what, days), f.Responsible, d.Day, d.Since, now)
 		}
 	default:
 		f.Since = d.Since
-		f.Sentence = emphasisedSentence(procedure.ToneYellow, "待 ", f.Responsible,
+		f.Sentence = emphasisedSentence(wording.ToneYellow, "待 ", f.Responsible,
 			fmt.Sprintf(" 办理%s（原预计%s前）。", what, d.Day.Seen(now)))
 	}
 

@@ -7,6 +7,8 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/platform/each"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/wording"
+	"gongzhi/internal/procedure/worklist"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 )
@@ -46,7 +48,7 @@ func ListLapsing(ctx context.Context, cases Emergencies, now time.Time) ([]Emerg
 	}
 
 	return slicex.Filter(emergencies, func(e Emergency) bool {
-		return cal.WorkdaysBetween(calendar.DateOf(now), e.Period.Deadline.Day) <= procedure.LapseWarningDays
+		return cal.WorkdaysBetween(calendar.DateOf(now), e.Period.Deadline.Day) <= worklist.LapseWarningDays
 	}), unread
 }
 
@@ -64,7 +66,7 @@ func (d LapsingDetector) Detect(ctx context.Context, now time.Time) ([]Finding, 
 			Responsible: responsible,
 			Unit:        e.Case.Unit,
 			Basis:       e.Period.Basis,
-			Sentence:    emphasisedSentence(procedure.ToneYellow, before, responsible, " 办理延期。"),
+			Sentence:    emphasisedSentence(wording.ToneYellow, before, responsible, " 办理延期。"),
 			Cases:       []Affected{{Number: e.Case.Number, Title: e.Case.Title}},
 		})
 	}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/wording"
 	"gongzhi/rules"
 )
 
@@ -64,7 +65,7 @@ func (d LostDetector) Detect(ctx context.Context, _ time.Time) ([]Finding, error
 			Responsible: v.UnitName,
 			Unit:        v.Unit,
 			Basis:       basisOf(v.Rule.Sources),
-			Sentence: emphasisedSentence(procedure.ToneRed, "「", v.Title,
+			Sentence: emphasisedSentence(wording.ToneRed, "「", v.Title,
 				"」已不可能通过：已投表决票不可更改，即使其余全部同意也无法达到规定比例。"),
 			Cases: []Affected{{Number: v.Case, Title: v.Title}},
 		})

@@ -3,7 +3,7 @@ package ops
 import (
 	"time"
 
-	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/wording"
 )
 
 // A finding is a problem that a detector sees now, and an incident is the stored record of that problem over time.
@@ -151,6 +151,6 @@ func markMissing(i Incident, after time.Duration, now time.Time) Change {
 	return Change{Incident: i, History: []Entry{{At: now, What: Ended, Text: i.How + "。"}}}
 }
 
-func plainSentence(text string, tone procedure.Tone) procedure.Sentence {
-	return procedure.Sentence{Text: text, Parts: []procedure.Phrase{{Text: text}}, Tone: tone}
+func plainSentence(text string, tone wording.Tone) wording.Sentence {
+	return wording.Sentence{Text: text, Parts: []wording.Phrase{{Text: text}}, Tone: tone}
 }

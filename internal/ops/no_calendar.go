@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/wording"
 )
 
 // CalendarDetector finds that this year's holidays are not loaded (缺少放假安排).
@@ -32,7 +33,7 @@ func (d CalendarDetector) Detect(ctx context.Context, now time.Time) ([]Finding,
 		Cause:       strconv.Itoa(year),
 		Responsible: procedure.Admin.Title(),
 		Since:       calendar.Date{Year: year, Month: time.January, Day: 1}.Start(),
-		Sentence:    plainSentence(text+"请系统管理员在「工作日历」中载入。", procedure.ToneRed),
+		Sentence:    plainSentence(text+"请系统管理员在「工作日历」中载入。", wording.ToneRed),
 		Facts:       map[string]string{FactRemedy: "系统管理员按国务院办公厅的通知载入放假安排"},
 	}}, nil
 }

@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/wording"
 )
 
 // Unreachable detects that Temporal (the engine) does not respond. It runs first, because the other detectors that
@@ -32,6 +32,6 @@ func (u Unreachable) Detect(ctx context.Context, _ time.Time) ([]Finding, error)
 		Responsible: technicians,
 		Facts:       map[string]string{"error": err.Error()},
 		Sentence: plainSentence("流程引擎无法连接，办件暂停流转。新提交的操作已保存，引擎恢复后将自动继续办理。",
-			procedure.ToneRed),
+			wording.ToneRed),
 	}}, nil
 }

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"time"
 
-	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/wording"
 	"gongzhi/internal/record"
 )
 
@@ -43,7 +43,7 @@ func (d Deserted) Detect(ctx context.Context, now time.Time) ([]Finding, error) 
 			Since:       since,
 			Responsible: technicians,
 			Facts:       map[string]string{"queue": q.Name},
-			Sentence:    plainSentence(text, procedure.ToneRed),
+			Sentence:    plainSentence(text, wording.ToneRed),
 		})
 	}
 

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/wording"
 	"gongzhi/internal/slicex"
 )
 
@@ -144,8 +145,8 @@ const reopenWindow = 10 * time.Minute
 
 // Finding is one cause as a detector reports it.
 type Finding struct {
-	Cause    string             `json:"cause" doc:"the key of the cause, which is stable as long as the cause is: a task, the fingerprint of an error, a queue"`
-	Sentence procedure.Sentence `json:"sentence" doc:"the description of what is wrong, in Chinese"`
+	Cause    string           `json:"cause" doc:"the key of the cause, which is stable as long as the cause is: a task, the fingerprint of an error, a queue"`
+	Sentence wording.Sentence `json:"sentence" doc:"the description of what is wrong, in Chinese"`
 	// A detector may leave Since zero: Merge then uses the first sighting.
 	Since       time.Time         `json:"since" doc:"the time at which the cause began, or else at which it was first seen"`
 	Responsible string            `json:"court" doc:"the party that is responsible, in words: a unit with a post, or 运维"`

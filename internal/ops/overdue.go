@@ -11,6 +11,7 @@ import (
 	"gongzhi/internal/cases/awaited"
 	"gongzhi/internal/platform/each"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/wording"
 )
 
 // Calendars returns a version of the working-day calendar. The empty version means the current one.
@@ -75,7 +76,7 @@ func (d OverdueDetector) Detect(ctx context.Context, now time.Time) ([]Finding, 
 		f := newItemFinding(item)
 		f.Basis = basis
 		if item.Obstacle == awaited.Suspended { // its holder cannot act, and so is not named
-			f.Sentence = emphasisedSentence(procedure.ToneYellow, "办件", "已挂起",
+			f.Sentence = emphasisedSentence(wording.ToneYellow, "办件", "已挂起",
 				fmt.Sprintf("，解除前无法办理。「%s」的期限为%s。", item.Title, item.Day.Seen(now)))
 			found = append(found, f)
 			continue
@@ -83,7 +84,7 @@ func (d OverdueDetector) Detect(ctx context.Context, now time.Time) ([]Finding, 
 
 		f.noteHolder(item.Holder)
 		f.Sentence = emphasisedSentence(
-			procedure.ToneRed,
+			wording.ToneRed,
 			"",
 			f.Responsible,
 			fmt.Sprintf("%s未办「%s」，应于%s前完成，%s。",
@@ -108,9 +109,9 @@ func staysOverdue(item awaited.Item, basis procedure.Basis) bool {
 
 // describeEarlierDelay returns the sentence for work that reached its holder only after its last day, at
 // the moment since.
-func describeEarlierDelay(delay, holder string, day calendar.Date, since, now time.Time) procedure.Sentence {
+func describeEarlierDelay(delay, holder string, day calendar.Date, since, now time.Time) wording.Sentence {
 	before := fmt.Sprintf("%s，应于%s前完成，%s流转至", delay, day.Seen(now), calendar.DateOf(since).Seen(now))
-	return emphasisedSentence(procedure.ToneRed, before, holder, "时已超期。")
+	return emphasisedSentence(wording.ToneRed, before, holder, "时已超期。")
 }
 
 // factRow is the key of Finding.Facts that names a task's case and stage.
@@ -165,9 +166,9 @@ func describeHolder(h procedure.Holder) string {
 }
 
 // emphasisedSentence returns a sentence with one strong phrase between two plain ones.
-func emphasisedSentence(tone procedure.Tone, before, strong, after string) procedure.Sentence {
-	s := procedure.Sentence{Text: before + strong + after, Tone: tone}
-	for _, p := range []procedure.Phrase{{Text: before}, {Text: strong, Strong: true}, {Text: after}} {
+func emphasisedSentence(tone wording.Tone, before, strong, after string) wording.Sentence {
+	s := wording.Sentence{Text: before + strong + after, Tone: tone}
+	for _, p := range []wording.Phrase{{Text: before}, {Text: strong, Strong: true}, {Text: after}} {
 		if p.Text != "" {
 			s.Parts = append(s.Parts, p)
 		}

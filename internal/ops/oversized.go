@@ -8,7 +8,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/wording"
 	"gongzhi/internal/record"
 )
 
@@ -68,7 +68,7 @@ func (d OversizedDetector) Detect(ctx context.Context, now time.Time) ([]Finding
 			Cause:       cause,
 			Responsible: technicians,
 			Cases:       cases,
-			Sentence:    plainSentence(text, procedure.ToneYellow),
+			Sentence:    plainSentence(text, wording.ToneYellow),
 		})
 		return err
 	}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/wording"
 	"gongzhi/internal/slicex"
 )
 
@@ -61,7 +62,7 @@ var repairSpecs = map[Remedy]repairSpec{
 		followUp:      "催办仅起提醒作用，待办完成后卡点方可消除。",
 	},
 	Reassign: {
-		label:         procedure.Reassign,
+		label:         wording.Reassign,
 		next:          "转由选定的岗位或人员负责办理。",
 		action:        procedure.ActTransfer,
 		needsApproval: false,

@@ -7,7 +7,7 @@ import (
 	"maps"
 	"time"
 
-	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/wording"
 	"gongzhi/internal/slicex"
 )
 
@@ -75,7 +75,7 @@ func (d ReportedDetector) Detect(ctx context.Context, _ time.Time) ([]Finding, e
 		return Finding{
 			Cause:       cause,
 			Responsible: technicians,
-			Sentence:    plainSentence(troubles[cause], procedure.ToneRed),
+			Sentence:    plainSentence(troubles[cause], wording.ToneRed),
 			Facts:       map[string]string{FactRemedy: reportedRemedies[d.Of]},
 		}
 	}), nil

@@ -9,7 +9,8 @@ import (
 	"strings"
 	"time"
 
-	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/plaintext"
+	"gongzhi/internal/procedure/wording"
 	"gongzhi/internal/record"
 )
 
@@ -111,7 +112,7 @@ func (d Repeating) Detect(ctx context.Context, _ time.Time) ([]Finding, error) {
 			Sentence: plainSentence(
 				fmt.Sprintf("「%s」第 %d 次重试仍失败，%s：%s。",
 					ActivityTitle(same[0].Type), attempts, describeHalted(len(cases)), shortenError(same[0].Error)),
-				procedure.ToneRed,
+				wording.ToneRed,
 			),
 		})
 	}
@@ -173,5 +174,5 @@ var digitRuns = regexp.MustCompile(`[0-9]+`)
 // shortenError returns the first line of an error text, cut to 160 characters.
 func shortenError(text string) string {
 	line, _, _ := strings.Cut(text, "\n")
-	return procedure.Excerpt(line, 160)
+	return plaintext.Excerpt(line, 160)
 }

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 )
@@ -157,7 +157,7 @@ func (s Standstill) newRow(i Incident, a Affected, late []record.LateWork) Row {
 	if work, isLate := slicex.Find(late, func(w record.LateWork) bool { return w.Task == a.Task }); isLate {
 		row.Late = true
 		row.LateDays = s.Calendar.WorkdaysBetween(
-			calendar.DateOf(procedure.LastMoment(work.Due)), calendar.DateOf(s.Now))
+			calendar.DateOf(voting.LastMoment(work.Due)), calendar.DateOf(s.Now))
 		row.Pile = string(task.Kind) + "/" + task.Stage
 	}
 	return row

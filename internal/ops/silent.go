@@ -9,6 +9,7 @@ import (
 	"gongzhi/internal/cases/awaited"
 	"gongzhi/internal/platform/each"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/wording"
 )
 
 // SilentDetector finds work that has no deadline but has taken longer than expected (长期未办). That covers tasks,
@@ -75,6 +76,6 @@ func newSilenceFinding(item awaited.Item, days int, now time.Time) Finding {
 		f.noteHolder(item.Holder)
 	}
 
-	f.Sentence = emphasisedSentence(procedure.ToneYellow, before, f.Responsible, after)
+	f.Sentence = emphasisedSentence(wording.ToneYellow, before, f.Responsible, after)
 	return f
 }

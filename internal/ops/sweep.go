@@ -12,7 +12,7 @@ import (
 	"gongzhi/internal/cases/awaited"
 	"gongzhi/internal/cases/damage"
 	"gongzhi/internal/platform/each"
-	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/wording"
 	"gongzhi/internal/slicex"
 )
 
@@ -193,7 +193,7 @@ func runGuarded[T any](ctx context.Context, read func(context.Context) (T, error
 func newFailureFinding(cause, title string, err error, now time.Time) Finding {
 	return Finding{
 		Cause:       cause,
-		Sentence:    plainSentence("「"+title+"」的检测未能完成，该类卡点的状态暂无法更新。", procedure.ToneRed),
+		Sentence:    plainSentence("「"+title+"」的检测未能完成，该类卡点的状态暂无法更新。", wording.ToneRed),
 		Since:       now,
 		Responsible: "运维",
 		Facts:       map[string]string{"error": err.Error()},

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/wording"
 )
 
 // ClockTolerance is how far a stored time may lie ahead without being a fault, since the clocks of machines differ.
@@ -86,7 +86,7 @@ func (d TimingDetector) Detect(ctx context.Context, now time.Time) ([]Finding, e
 	future := Finding{
 		Cause:       causeFuture,
 		Responsible: technicians,
-		Sentence:    plainSentence(DescribeFutureTime(latest), procedure.ToneRed),
+		Sentence:    plainSentence(DescribeFutureTime(latest), wording.ToneRed),
 		Facts:       map[string]string{FactRemedy: timingRemedy},
 	}
 	return []Finding{future, {Cause: causeTimers, Unchecked: true}}, nil
@@ -120,7 +120,7 @@ func (d TimingDetector) findLateTimers(ctx context.Context, now time.Time) ([]Fi
 		Cause:       causeTimers,
 		Responsible: technicians,
 		Cases:       cases,
-		Sentence:    plainSentence(text, procedure.ToneRed),
+		Sentence:    plainSentence(text, wording.ToneRed),
 		Facts:       map[string]string{FactRemedy: timingRemedy},
 	}}, nil
 }

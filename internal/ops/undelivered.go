@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"time"
 
-	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/wording"
 )
 
 // FailedDelivery is a reminder that failed permanently.
@@ -97,7 +97,7 @@ func (d UndeliveredDetector) Detect(ctx context.Context, _ time.Time) ([]Finding
 			more = fmt.Sprintf("，共 %d 条", n)
 		}
 
-		one.Sentence = emphasisedSentence(procedure.ToneYellow, "发送给 ", f.Person,
+		one.Sentence = emphasisedSentence(wording.ToneYellow, "发送给 ", f.Person,
 			" 的提醒未送达："+f.Channel+"，"+trimFullStop(f.Why)+more+"。")
 	}
 
@@ -135,7 +135,7 @@ func deadChannelFinding(channel, why string, list []FailedDelivery) Finding {
 		text += fmt.Sprintf("%d 条消息未送达，请在修复后重新发送。", lost)
 	}
 	text += "站内消息不受影响。运维人员排除故障且有消息发送成功后，本提示自动消除。"
-	finding.Sentence = emphasisedSentence(procedure.ToneRed, "", channel+"发送失败", text)
+	finding.Sentence = emphasisedSentence(wording.ToneRed, "", channel+"发送失败", text)
 	return finding
 }
 
@@ -172,7 +172,7 @@ func channelFindings(list []FailedDelivery) []Finding {
 			one.Cases = append(one.Cases, Affected{Number: f.Case, Title: f.Title})
 		}
 
-		one.Sentence = emphasisedSentence(procedure.ToneYellow, "", f.Channel+"发送失败",
+		one.Sentence = emphasisedSentence(wording.ToneYellow, "", f.Channel+"发送失败",
 			fmt.Sprintf("：%s。%d 条消息未送达。", trimFullStop(f.Why), counts[cause]))
 	}
 

@@ -7,6 +7,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/platform/each"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/wording"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 )
@@ -40,7 +41,7 @@ func (d UnlistedDetector) Detect(ctx context.Context, now time.Time) ([]Finding,
 			Cause:       c.Number,
 			Responsible: responsible,
 			Unit:        c.Unit,
-			Sentence: emphasisedSentence(procedure.ToneRed, "该事项已移出清单，但办件尚未结束。请 ", responsible,
+			Sentence: emphasisedSentence(wording.ToneRed, "该事项已移出清单，但办件尚未结束。请 ", responsible,
 				" 终止办件，系统将通知有关社区。"),
 			Cases: []Affected{{Number: c.Number, Title: c.Title}},
 		}

@@ -10,6 +10,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/platform/each"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/wording"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 )
@@ -138,7 +139,7 @@ func newUnmannedFinding(cause string, tasks []UnmannedTask) Finding {
 	if len(tasks) > 1 {
 		after += fmt.Sprintf("，涉及 %d 项待办", len(tasks))
 	}
-	f.Sentence = emphasisedSentence(procedure.ToneRed, before, who, after+"。")
+	f.Sentence = emphasisedSentence(wording.ToneRed, before, who, after+"。")
 	return f
 }
 

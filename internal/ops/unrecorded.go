@@ -4,7 +4,7 @@ import (
 	"context"
 	"fmt"
 
-	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/wording"
 )
 
 // findUnrecorded returns a finding for each case whose workflow ended before any of its events was stored. It checks
@@ -47,7 +47,7 @@ func (d Differing) findUnrecorded(ctx context.Context) ([]Finding, error) {
 			Sentence: plainSentence(
 				fmt.Sprintf("办件 %s：申请已接收，引擎显示%s，但无相应记录。请排除故障后执行「校正」，按原申请重新发起。",
 					o.Case, does),
-				procedure.ToneRed,
+				wording.ToneRed,
 			),
 		})
 	}

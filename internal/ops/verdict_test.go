@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/wording"
 )
 
 // TestMerge_How: it is written that a remedy came first only where the cause was still seen when it was carried out.
@@ -74,7 +74,7 @@ func TestJudge(t *testing.T) {
 			State:   Open,
 			Count:   count,
 			Seen:    nine,
-			Finding: Finding{Sentence: procedure.Sentence{Text: "程序出错，已停住"}},
+			Finding: Finding{Sentence: wording.Sentence{Text: "程序出错，已停住"}},
 		}
 	}
 

@@ -4,7 +4,7 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
 )
 
 // This file computes the voting days of a vote whose roll and notice are displayed side by side. At least one day lies
@@ -24,48 +24,48 @@ func OpeningAfter(cal *calendar.Calendar, last calendar.Date) Opening {
 }
 
 // Fit returns days unchanged if they begin no sooner than o.Earliest, and otherwise as many days from o.Usual on.
-func (o Opening) Fit(days procedure.VotingDays) procedure.VotingDays {
+func (o Opening) Fit(days voting.VotingDays) voting.VotingDays {
 	if !days.First.Before(o.Earliest) {
 		return days
 	}
-	return procedure.VotingDays{First: o.Usual, Last: o.Usual.AddDays(days.First.DaysUntil(days.Last))}
+	return voting.VotingDays{First: o.Usual, Last: o.Usual.AddDays(days.First.DaysUntil(days.Last))}
 }
 
 // DatesBesideRoll returns the dates of a notice that is published at the given moment, and when voting could begin.
 // rollEnds is the last day of the roll's display. The notice stays up until voting begins. A vote on an official
 // platform has only the notice's own period.
 func DatesBesideRoll(
-	s procedure.Schedule, cal *calendar.Calendar, published time.Time, rollEnds calendar.Date,
-) (procedure.Dates, Opening, error) {
-	shortest, err := procedure.Schedule{Notice: s.Notice}.From(cal, published)
+	s voting.Schedule, cal *calendar.Calendar, published time.Time, rollEnds calendar.Date,
+) (voting.Dates, Opening, error) {
+	shortest, err := voting.Schedule{Notice: s.Notice}.From(cal, published)
 	if err != nil || s.Voting.N == 0 {
 		return shortest, Opening{}, err
 	}
 
 	opening := OpeningAfter(cal, calendar.Later(shortest.Notice.Day, rollEnds))
-	if s.Days != (procedure.VotingDays{}) {
+	if s.Days != (voting.VotingDays{}) {
 		s.Days = opening.Fit(s.Days)
 		dates, err := s.From(cal, published)
 		return dates, opening, err
 	}
 
-	voting, err := cal.Deadline(procedure.LastMoment(opening.Usual.Start()), calendar.Within(s.Voting), nil)
+	window, err := cal.Deadline(voting.LastMoment(opening.Usual.Start()), calendar.Within(s.Voting), nil)
 	if err != nil {
-		return procedure.Dates{}, opening, err
+		return voting.Dates{}, opening, err
 	}
-	voting.Ledger = nil
+	window.Ledger = nil
 
-	s.Days = procedure.VotingDays{First: opening.Usual, Last: voting.Day}
+	s.Days = voting.VotingDays{First: opening.Usual, Last: window.Day}
 	dates, err := s.From(cal, published)
-	dates.Voting = &voting
+	dates.Voting = &window
 	return dates, opening, err
 }
 
 // VotingDaysOf returns the first and the last day of voting that dates name. They are zero for a vote on an official
 // platform.
-func VotingDaysOf(dates procedure.Dates) procedure.VotingDays {
+func VotingDaysOf(dates voting.Dates) voting.VotingDays {
 	if dates.Voting == nil {
-		return procedure.VotingDays{}
+		return voting.VotingDays{}
 	}
-	return procedure.VotingDays{First: dates.Notice.Day.AddDays(1), Last: dates.Voting.Day}
+	return voting.VotingDays{First: dates.Notice.Day.AddDays(1), Last: dates.Voting.Day}
 }

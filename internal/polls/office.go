@@ -10,6 +10,7 @@ import (
 
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/blocks"
+	"gongzhi/internal/procedure/hook"
 )
 
 // Office is where residents reach the organiser of a vote, to ask, to hand in a ballot or to object. It is part of the
@@ -57,7 +58,7 @@ func (o Office) NoticeRows() (rows blocks.Body) {
 // CheckOffice completes the check of a new filing of a kind. It warns of an incomplete office, and proposes the filer's
 // office number and whatever else the unit's latest such case has named.
 func CheckOffice(
-	ctx context.Context, r OfficeReads, kind procedure.Kind, who procedure.Filer, typed Office, check *procedure.Check,
+	ctx context.Context, r OfficeReads, kind procedure.Kind, who procedure.Filer, typed Office, check *hook.Check,
 ) error {
 	var found procedure.Findings
 	if strings.TrimSpace(typed.OfficeAddress) == "" {

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 )
 
 // offices has the earlier cases of a unit, and the office number of every account.
@@ -30,7 +31,7 @@ func TestAFilingIsOfferedTheOfficeThatIsKnown(t *testing.T) {
 		{Unit: "0102", Form: []byte(`{"office_address":"其他社区"}`)},
 		{Unit: "0101", Form: []byte(`{}`)},
 	}
-	check := func(r offices, typed Office) (c procedure.Check) {
+	check := func(r offices, typed Office) (c hook.Check) {
 		who := procedure.Filer{Actor: procedure.Actor{Unit: "0101"}}
 		require.NoError(t, CheckOffice(t.Context(), r, "consent", who, typed, &c))
 		return c

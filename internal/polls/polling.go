@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
+	"gongzhi/internal/procedure/voting"
 )
 
 // The names of the organiser's stages that the polls feature refers to.
@@ -37,10 +39,10 @@ type Hooks struct {
 	// Paper returns the notice that the next answer to a stage publishes, and that answer. The notice is nil if there
 	// is none yet. disclosure is the text that warns voters of what the published result reveals.
 	Paper func(
-		f procedure.Filing, stage string, on procedure.NoticeInputs, disclosure string,
+		f procedure.Filing, stage string, on hook.NoticeInputs, disclosure string,
 	) (*procedure.Posted, procedure.Answer, error)
 	// Schedule returns the length of the vote's notice period and of the voting.
-	Schedule func(f procedure.Filing) (procedure.Schedule, error)
+	Schedule func(f procedure.Filing) (voting.Schedule, error)
 	// KeepsRollDisplay reports whether the display of the roll goes on after a small change.
 	KeepsRollDisplay func(f procedure.Filing) (bool, error)
 }

@@ -14,6 +14,7 @@ import (
 	"gongzhi/internal/admissions/admission"
 	"gongzhi/internal/admissions/refusal"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/worklist"
 	"gongzhi/rules"
 )
 
@@ -75,7 +76,7 @@ func TestAnAdmittedItemBindsItsOwnCommunitiesOnly(t *testing.T) {
 		require.Equal(t, !bound, strings.Contains(string(filing.Facts), "对本社区未经准入"), community)
 
 		c.Items = list.ItemsOn(c.Today)
-		c.Uncovered, err = procedure.UnboundCommunities(t.Context(), list, admitted{}, c.Today, sample().Text(),
+		c.Uncovered, err = worklist.UnboundCommunities(t.Context(), list, admitted{}, c.Today, sample().Text(),
 			[]string{community})
 		require.NoError(t, err)
 		found := admission.Check(sample(), c)

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"gongzhi/internal/procedure/jsontree"
 	"gongzhi/internal/slicex"
 )
 
@@ -32,19 +33,19 @@ func (p Procedure) WithValues(form, values json.RawMessage) (json.RawMessage, []
 		}
 		found = append(found, p.findOutOfBounds(schema, field, edited[field], given[field])...)
 		edited[field] = given[field]
-		if DecodeTree(given[field]) == nil {
+		if jsontree.DecodeTree(given[field]) == nil {
 			delete(edited, field)
 		}
 	}
 
-	return EncodeTree(edited), found, nil
+	return jsontree.EncodeTree(edited), found, nil
 }
 
 // SpreadNames returns the form after, in which each name that was corrected in one of r.Names is corrected in the
 // others too. That includes a name that lists it, as in 联合体（甲、乙）. A name that only changes places, as when two
 // rows are swapped, is not corrected.
 func (r CorrectionRules) SpreadNames(before, after json.RawMessage) json.RawMessage {
-	patch := NewPatch(before, after)
+	patch := jsontree.NewPatch(before, after)
 	renamed := map[string]string{}
 	var inLists []*strings.Replacer
 	for _, e := range patch.Edits() {
@@ -54,7 +55,7 @@ func (r CorrectionRules) SpreadNames(before, after json.RawMessage) json.RawMess
 			continue
 		}
 		if !slices.Contains(r.listNames(patch.Before), is) &&
-			!slices.Contains(r.listNames(map[string]any{e.Field(): AsObject(patch.After)[e.Field()]}), was) {
+			!slices.Contains(r.listNames(map[string]any{e.Field(): jsontree.AsObject(patch.After)[e.Field()]}), was) {
 			renamed[was] = is
 			inLists = append(inLists, strings.NewReplacer("（"+was+"、", "（"+is+"、", "、"+was+"、", "、"+is+"、",
 				"、"+was+"）", "、"+is+"）"))
@@ -65,7 +66,7 @@ func (r CorrectionRules) SpreadNames(before, after json.RawMessage) json.RawMess
 		return after
 	}
 
-	return EncodeTree(r.mapNames(patch.After, "", func(name string) string {
+	return jsontree.EncodeTree(r.mapNames(patch.After, "", func(name string) string {
 		if is, found := renamed[name]; found {
 			return is
 		}

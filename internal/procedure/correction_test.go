@@ -1,11 +1,13 @@
 package procedure
 
 import (
+	"encoding/json"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/procedure/jsontree"
 	"gongzhi/internal/slicex"
 )
 
@@ -90,4 +92,24 @@ func TestOnlyARepeatedRoundIsNumbered(t *testing.T) {
 	require.Empty(t, RoundNote("vetting", 1))
 	require.Equal(t, "（第 2 轮）", RoundNote("vetting", 2))
 	require.Empty(t, RoundNote(ConfirmationStage, 2))
+}
+
+// FuzzChangesOfAnyShape: two forms of any shape can be compared without a panic.
+func FuzzChangesOfAnyShape(f *testing.F) {
+	f.Add(`{"a":1,"r":[{"name":"甲","n":1}]}`, `{"a":2,"r":[{"name":"甲","n":2}]}`)
+	f.Add(`{"a":{"b":[1,2]}}`, `{"a":[{"b":1}]}`)
+	f.Add(`{"a":[1,[2]]}`, `{"a":[{"b":1},null]}`)
+	f.Add(`{"a":[1]}`, `{"a":{"0":1}}`)
+	f.Add(`{"a":1}`, `{}`)
+
+	f.Fuzz(func(t *testing.T, before, after string) {
+		for _, text := range []string{before, after} {
+			if !json.Valid([]byte(text)) || jsontree.AsObject(jsontree.DecodeTree([]byte(text))) == nil {
+				t.Skip()
+			}
+		}
+
+		Procedure{}.DescribeChanges([]byte(before), []byte(after), strings.ToUpper)
+		CorrectionRules{Names: []string{"a", "r.name"}}.SpreadNames([]byte(before), []byte(after))
+	})
 }

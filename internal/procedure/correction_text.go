@@ -11,6 +11,7 @@ import (
 	"unicode/utf8"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/procedure/jsontree"
 	"gongzhi/internal/slicex"
 	"gongzhi/rules"
 )
@@ -29,7 +30,7 @@ func (p Procedure) DescribeChanges(before, after json.RawMessage, unitName func(
 	_ = json.Unmarshal(p.UI, &w) // an unreadable layout has no widgets
 	root := formField{Properties: p.schema().Properties}
 	var changes []ChangedValue
-	for _, e := range NewPatch(p.WithTicksStated(before), p.WithTicksStated(after)).Edits() {
+	for _, e := range jsontree.NewPatch(p.WithTicksStated(before), p.WithTicksStated(after)).Edits() {
 		field, value := root, e.Whole
 		var titles []string
 		for depth, step := range e.Path {
@@ -39,7 +40,7 @@ func (p Procedure) DescribeChanges(before, after json.RawMessage, unitName func(
 				titles = append(titles, w.rowTitle(field, schemaPath(e.Path[:depth]), value, i))
 				continue
 			}
-			field, value = field.Properties[step], AsObject(value)[step]
+			field, value = field.Properties[step], jsontree.AsObject(value)[step]
 			titles = append(titles, cmp.Or(field.Title, step))
 		}
 
@@ -68,14 +69,14 @@ type valueWriter struct {
 // schema, at a schemaPath.
 func (w valueWriter) rowTitle(f formField, path string, row any, i int) string {
 	const mostTexts, longestText = 2, 40
-	name, _ := AsObject(row)["name"].(string)
-	if unit, has := AsObject(row)[UnitColumn].(string); has && name == "" {
+	name, _ := jsontree.AsObject(row)["name"].(string)
+	if unit, has := jsontree.AsObject(row)[UnitColumn].(string); has && name == "" {
 		name = w.unitName(unit)
 	}
 
 	var texts []string
 	for _, column := range f.Required { // unlike the properties, these are in order
-		text, _ := AsObject(row)[column].(string)
+		text, _ := jsontree.AsObject(row)[column].(string)
 		isPlain := w.Widgets[path+"."+column] == "" && f.Properties[column].Format == "" &&
 			len(f.Properties[column].OneOf) == 0
 		if isPlain && text != "" && utf8.RuneCountInString(text) <= longestText && len(texts) < mostTexts {
@@ -119,7 +120,7 @@ func (w valueWriter) text(f formField, path string, value any) string {
 	case map[string]any:
 		var parts []string
 		for _, name := range slices.Sorted(maps.Keys(v)) {
-			if PruneEmpty(v[name]) != nil {
+			if jsontree.PruneEmpty(v[name]) != nil {
 				column := f.Properties[name]
 				parts = append(parts, cmp.Or(column.Title, name)+"："+w.text(column, path+"."+name, v[name]))
 			}

@@ -1,10 +1,13 @@
-package procedure
+package procedure_test
 
 import (
 	"testing"
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/wording"
 )
 
 func TestFill(t *testing.T) {
@@ -16,10 +19,12 @@ func TestFill(t *testing.T) {
 		"应选 {人数} 人，{日期}投票。特此公告。":   "应选 5 人。特此公告。",
 		"{日期}投票。应选 {人数} 人；截止于{日期}": "应选 5 人",
 	} {
-		notice := Posted{Title: "{人数} 人", Text: text}.Fill(func(name string) string { return values[name] })
+		notice := procedure.Posted{Title: "{人数} 人", Text: text}.Fill(func(name string) string { return values[name] })
 		require.Equal(t, want, notice.Text)
 		require.Equal(t, "5 人", notice.Title)
-		line, _ := EventText(NewEvent(NoticePosted, time.Time{}, SystemEngine, "", notice))
+		line, _ := wording.EventText(
+			procedure.NewEvent(procedure.NoticePosted, time.Time{}, procedure.SystemEngine, "", notice),
+		)
 		if text[:8] == "{社区}" {
 			require.Empty(t, notice.Missing)
 			require.Equal(t, "发布公告《5 人》。", line)

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strconv"
 
+	"gongzhi/internal/procedure/jsontree"
 	"gongzhi/internal/slicex"
 )
 
@@ -16,8 +17,8 @@ import (
 
 // The columns of a Table that say whose row it is. No field can have these names.
 const (
-	UnitColumn   = UnitKey
-	PeriodColumn = PeriodKey
+	UnitColumn   = jsontree.UnitKey
+	PeriodColumn = jsontree.PeriodKey
 )
 
 // TablePrefix begins the name of a Table. No field's name has a capital letter.
@@ -115,7 +116,7 @@ func SetsOf(table json.RawMessage) []Set { return slicex.Map(selectRows(table, S
 
 // RowsOf returns a Table's value with only the rows of some sets.
 func RowsOf(table json.RawMessage, sets []Set) json.RawMessage {
-	return EncodeTree(selectRows(table, func(s Set) bool { return slices.Contains(sets, s) }))
+	return jsontree.EncodeTree(selectRows(table, func(s Set) bool { return slices.Contains(sets, s) }))
 }
 
 // withOtherRows returns the rows given of a Table together with the stored rows of the other sets.

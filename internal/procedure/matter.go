@@ -8,6 +8,8 @@ import (
 	"strings"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/procedure/jsontree"
+	"gongzhi/internal/procedure/plaintext"
 	"gongzhi/rules"
 )
 
@@ -34,7 +36,7 @@ type MatterFact struct {
 func NewMatter(line MatterFact, facts ...MatterFact) Matter {
 	const longestLine = 110
 	m := Matter{Line: strings.Join(strings.Fields(line.Text), " "), Facts: []MatterFact{}}
-	m.Line = Excerpt(m.Line, longestLine)
+	m.Line = plaintext.Excerpt(m.Line, longestLine)
 	if m.Line == strings.TrimSpace(line.Text) && len(line.Fields) > 0 {
 		m.LineField = line.Fields[0]
 	}
@@ -100,7 +102,7 @@ func (s MatterSource) Field(title, field string) MatterFact {
 	value, schema := s.values[field], s.fields[field]
 	rows, isList := value.([]any)
 	switch {
-	case PruneEmpty(value) == nil:
+	case jsontree.PruneEmpty(value) == nil:
 		return MatterFact{}
 	case isList:
 		return s.describeList(fact, rows)
@@ -120,7 +122,7 @@ func (s MatterSource) describeList(fact MatterFact, rows []any) MatterFact {
 	item := s.fields[field].item()
 	var names []string
 	for i, row := range rows[:min(named, len(rows))] {
-		if AsObject(row) == nil {
+		if jsontree.AsObject(row) == nil {
 			names = append(names, s.writer.text(item, field, row))
 			continue
 		}

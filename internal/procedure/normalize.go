@@ -6,6 +6,7 @@ import (
 	"reflect"
 	"strings"
 
+	"gongzhi/internal/procedure/finance"
 	"gongzhi/rules/identity"
 )
 
@@ -59,7 +60,7 @@ func normalizeValue(value any, path string, widgets map[string]string) any {
 				return card.Number
 			}
 		case FieldAccount:
-			if number, why := ParseAccount(v); why == "" {
+			if number, why := finance.ParseAccount(v); why == "" {
 				return number
 			}
 		}

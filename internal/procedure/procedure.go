@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"gongzhi/internal/procedure/finance"
 	"gongzhi/internal/slicex"
 	"gongzhi/rules"
 )
@@ -170,7 +171,7 @@ type FieldRules struct {
 	// AmountSources has, for each computed amount, the typed fields from which it follows.
 	AmountSources map[string][]string `json:"-"`
 	// Invoices are the fields with the numbers of the invoices that a case claims or pays.
-	Invoices []InvoiceField `json:"-"`
+	Invoices []finance.InvoiceField `json:"-"`
 	// Formulas is nil for a built-in procedure.
 	Formulas Formulas `json:"-"`
 	// PeriodicStages are the stages of a definition that are repeated in each period.

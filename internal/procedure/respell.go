@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"gongzhi/internal/procedure/jsontree"
 	"gongzhi/internal/slicex"
 )
 
@@ -16,7 +17,7 @@ const candidateNames = "people.name"
 
 // Respellings returns the right spelling of each candidate's name that the patch corrects, by the wrong one. If both
 // names are in the form before and after, they are two people, and one has taken the other's place.
-func Respellings(p Patch) map[string]string {
+func Respellings(p jsontree.Patch) map[string]string {
 	names := map[string]string{}
 	for _, e := range p.Edits() {
 		was, _ := e.Before.(string)
@@ -30,12 +31,12 @@ func Respellings(p Patch) map[string]string {
 }
 
 // RespellCandidates returns a JSON value, such as the count of a ballot, with the Respellings applied to its texts.
-func RespellCandidates(p Patch, value json.RawMessage) json.RawMessage {
+func RespellCandidates(p jsontree.Patch, value json.RawMessage) json.RawMessage {
 	names := Respellings(p)
 	if len(names) == 0 || len(value) == 0 {
 		return value
 	}
-	return EncodeTree(mapTexts(DecodeTree(value), func(text string) string {
+	return jsontree.EncodeTree(mapTexts(jsontree.DecodeTree(value), func(text string) string {
 		name, _, _ := strings.Cut(text, "（") // a namesake has a number after the name
 		for _, wrong := range []string{text, name} {
 			if right, found := names[wrong]; found {

@@ -4,6 +4,8 @@ import (
 	"context"
 	"encoding/json"
 	"slices"
+
+	"gongzhi/internal/procedure/jsontree"
 )
 
 // The event log is immutable, so it keeps every wrong value even after a correction. Code that computes a result reads
@@ -77,7 +79,7 @@ func restateForms(forms, counts []*Event, correction Event) {
 	if len(forms) == 0 || !is {
 		return
 	}
-	patch := NewPatch(forms[len(forms)-1].Fields, correction.Fields)
+	patch := jsontree.NewPatch(forms[len(forms)-1].Fields, correction.Fields)
 	for _, e := range counts {
 		e.Fields = RespellCandidates(patch, e.Fields)
 	}
@@ -125,7 +127,7 @@ func (e Event) WithNoticeFacts(facts json.RawMessage) Event {
 	var r NoticeRecord
 	_ = json.Unmarshal(e.Fields, &r) // a notice of an earlier release has no record
 	r.Facts = facts
-	e.Fields = EncodeTree(r)
+	e.Fields = jsontree.EncodeTree(r)
 	return e
 }
 

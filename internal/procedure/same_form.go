@@ -4,14 +4,16 @@ import (
 	"bytes"
 	"encoding/json"
 	"slices"
+
+	"gongzhi/internal/procedure/jsontree"
 )
 
 // ChangedFields returns the fields in which two forms say something different, sorted. See SaysTheSame.
 func (p Procedure) ChangedFields(before, after json.RawMessage) []string {
 	form := formField{Properties: p.schema().Properties}
-	was := form.standardize(DecodeTree(before))
-	is := form.standardize(DecodeTree(after))
-	return ChangedMembers(AsObject(was), AsObject(is))
+	was := form.standardize(jsontree.DecodeTree(before))
+	is := form.standardize(jsontree.DecodeTree(after))
+	return jsontree.ChangedMembers(jsontree.AsObject(was), jsontree.AsObject(is))
 }
 
 // SaysTheSame reports whether two values of a field mean the same. Beyond IsSameJSON, the order of a set does not
@@ -19,7 +21,7 @@ func (p Procedure) ChangedFields(before, after json.RawMessage) []string {
 // value, whatever the default.
 func (p Procedure) SaysTheSame(field string, a, b json.RawMessage) bool {
 	f := p.schema().Properties[field]
-	return IsSameTree(f.standardize(DecodeTree(a)), f.standardize(DecodeTree(b)))
+	return jsontree.IsSameTree(f.standardize(jsontree.DecodeTree(a)), f.standardize(jsontree.DecodeTree(b)))
 }
 
 // WithTicksStated returns a stored form with true in each omitted field whose absence means true. A Patch would take
@@ -40,7 +42,7 @@ func (f formField) standardize(value any) any {
 	switch v := value.(type) {
 	case nil:
 		if f.WhenAbsent != nil {
-			return DecodeTree(f.WhenAbsent)
+			return jsontree.DecodeTree(f.WhenAbsent)
 		}
 	case map[string]any:
 		//workflowcheck:ignore it fills a map
@@ -52,7 +54,10 @@ func (f formField) standardize(value any) any {
 			v[i] = f.item().standardize(item)
 		}
 		if f.UniqueItems {
-			slices.SortFunc(v, func(a, b any) int { return bytes.Compare(EncodeTree(a), EncodeTree(b)) })
+			slices.SortFunc(
+				v,
+				func(a, b any) int { return bytes.Compare(jsontree.EncodeTree(a), jsontree.EncodeTree(b)) },
+			)
 		}
 	}
 	return value

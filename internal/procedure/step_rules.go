@@ -1,6 +1,10 @@
 package procedure
 
-import "slices"
+import (
+	"slices"
+
+	"gongzhi/internal/procedure/jsontree"
+)
 
 // StepRules names the validation rules of a procedure that apply only at the step where they are checked. Every other
 // rule is about a lasting fact, and is checked again whenever a later answer changes a field.
@@ -23,7 +27,7 @@ func (r StepRules) ChangedFacts(p Procedure, stage Stage, before, after []byte) 
 		return nil
 	}
 	earlier := decodeObject(before)
-	return slices.DeleteFunc(NewPatch(before, after).Members(), func(field string) bool {
+	return slices.DeleteFunc(jsontree.NewPatch(before, after).Members(), func(field string) bool {
 		isFresh := slices.Contains(stage.Asks, field) && (stage.Anew || decodeForComparison(earlier[field]) == nil)
 		return isFresh || slices.Contains(r.Fields, field) || !p.IsEnteredAt(stage.Name, field)
 	})

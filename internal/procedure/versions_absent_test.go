@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/graph"
+	"gongzhi/internal/procedure/schedule"
 )
 
 const noAudit procedure.Difference = "no audit"
@@ -99,7 +100,7 @@ func TestAbsentIn_TheTimetableLeavesOutTheStage(t *testing.T) {
 	t.Parallel()
 	audit := newAddedStage("audit")
 	audit.Within = procedure.Workdays("a figure that earlier versions lack")
-	timetable := procedure.Timetable{Differences: procedure.Differences{noAudit}}
+	timetable := schedule.Timetable{Differences: procedure.Differences{noAudit}}
 	from := time.Date(2026, 9, 7, 9, 0, 0, 0, time.UTC)
 
 	require.Equal(t, from, timetable.Stage(t.Context(), audit, from))

@@ -176,3 +176,9 @@ func TestBounds(t *testing.T) {
 		require.Empty(t, stored.Refused, "a case that was filed with the value goes on")
 	}
 }
+
+func TestAStoredTextIsUnchangedWithoutItsMarks(t *testing.T) {
+	t.Parallel()
+	require.True(t, formField{}.isSameValue([]byte(`["1\u200b2"]`), []byte(`["12"]`)))
+	require.False(t, formField{}.isSameValue([]byte(`["1 2"]`), []byte(`["12"]`)))
+}

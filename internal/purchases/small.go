@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/claims"
 	"gongzhi/rules"
 	"gongzhi/rules/identity"
 )
@@ -126,9 +127,9 @@ func ClaimBuyer(ctx context.Context, r procedure.Merges, buyer string) ([]string
 	return units, nil
 }
 
-// ClaimPurchases takes an optimistic lock on one unit's purchases, contracts and vouchers: see procedure.DeclareClaim.
+// ClaimPurchases takes an optimistic lock on one unit's purchases, contracts and vouchers: see claims.DeclareClaim.
 func ClaimPurchases(ctx context.Context, unit string) error {
-	return procedure.DeclareClaim(ctx, "purchases/"+unit)
+	return claims.DeclareClaim(ctx, "purchases/"+unit)
 }
 
 // ReadSmallCases returns the open and completed small purchases of the filer's unit, the units merged into it and their

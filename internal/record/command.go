@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/claims"
 )
 
 // A command is a user's request to a case, such as an answer to a task. It is stored first and then sent to the
@@ -48,7 +49,7 @@ type Command struct {
 	// Opinions are the right texts of the opinions that a correction corrects, by the event of their answer.
 	Opinions map[int64]string `json:"opinions,omitempty"`
 	// Persons are the identity numbers in its form. The store keeps only their digests.
-	Persons []procedure.PersonSeen `json:"-"`
+	Persons []claims.PersonSeen `json:"-"`
 	// Request is the digest of method, path and body. Reusing an idempotency key for a different
 	// request is a conflict.
 	Request string       `json:"-"`

@@ -6,7 +6,7 @@ import (
 	"gongzhi/internal/procedure"
 )
 
-// Settlement records that what a case still owed (see procedure.Debt) has been settled.
+// Settlement records that what a case still owed (see hook.Debt) has been settled.
 type Settlement struct {
 	Title string          `json:"title" doc:"the thing that was owed"`
 	Note  string          `json:"note" doc:"a note on how it was paid, or why nothing was to be paid"`

@@ -6,6 +6,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/blocks"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/rules/identity"
 )
 
@@ -26,9 +27,9 @@ type Notice struct {
 	Corrects    string    `json:"corrects,omitempty" doc:"the id of the notice that this one corrects, if it is a correction notice"`
 	CorrectedBy []string  `json:"corrected_by,omitempty" doc:"the notices that correct it"`
 	// State, StateNote and Successors are not stored: cases.Service.MarkNotices derives them.
-	State      procedure.NoticeState `json:"state,omitempty" enum:"current,amended,replaced,void" doc:"how much of the notice still holds. amended: a part has changed and the rest holds; replaced: a later notice takes its place; void: what it announces is cancelled"`
-	StateNote  string                `json:"state_note,omitempty" doc:"what has changed and where to read what holds now, in Chinese; show it above the text. Absent if nothing has happened to the notice"`
-	Successors []NoticeSuccessor     `json:"successors,omitempty" doc:"the later notices that say what holds now"`
+	State      hook.NoticeState  `json:"state,omitempty" enum:"current,amended,replaced,void" doc:"how much of the notice still holds. amended: a part has changed and the rest holds; replaced: a later notice takes its place; void: what it announces is cancelled"`
+	StateNote  string            `json:"state_note,omitempty" doc:"what has changed and where to read what holds now, in Chinese; show it above the text. Absent if nothing has happened to the notice"`
+	Successors []NoticeSuccessor `json:"successors,omitempty" doc:"the later notices that say what holds now"`
 	// Series, No and Subject come from procedure.Posted.
 	Series  string           `json:"series,omitempty" doc:"the name of the numbered set of notices, for the printed heading"`
 	No      string           `json:"no,omitempty" doc:"the number of the notice in its series, such as 16 or 2-1"`
@@ -61,10 +62,10 @@ func (n Notice) Masked() Notice {
 
 // StateLabel returns the state in Chinese, or "" if the notice is current.
 func (n Notice) StateLabel() string {
-	return map[procedure.NoticeState]string{
-		procedure.NoticeAmended:  "部分内容有变",
-		procedure.NoticeReplaced: "已被替代",
-		procedure.NoticeVoid:     "已作废",
+	return map[hook.NoticeState]string{
+		hook.NoticeAmended:  "部分内容有变",
+		hook.NoticeReplaced: "已被替代",
+		hook.NoticeVoid:     "已作废",
 	}[n.State]
 }
 

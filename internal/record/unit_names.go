@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/wording"
 	"gongzhi/internal/slicex"
 )
 
@@ -113,7 +114,7 @@ func (t Tree) Sentence(e procedure.Event) (text, icon string) {
 			e.Data = procedure.NewEvent(e.Type, e.At, e.Actor, e.Command, a).Data
 		}
 	}
-	return procedure.EventText(e)
+	return wording.EventText(e)
 }
 
 // CorrectedName returns the unit's name at time at if recorded is a name that it had given up by then, and

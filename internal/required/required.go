@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/jsontree"
 	"gongzhi/internal/slicex"
 )
 
@@ -38,7 +39,7 @@ func (f Form) Mark(fields []string) (*FieldMarks, error) {
 		return nil, err
 	}
 
-	values, _ := procedure.DecodeTree(f.Values).(map[string]any)
+	values, _ := jsontree.DecodeTree(f.Values).(map[string]any)
 	s := search{form: f}
 	s.current = s.try(values)
 	typed := s.current.blocks

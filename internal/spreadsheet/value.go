@@ -11,7 +11,7 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
-	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/plaintext"
 	"gongzhi/rules/pattern"
 )
 
@@ -75,7 +75,7 @@ func Shorten(text string) string {
 		}
 		return r
 	}, strings.ToValidUTF8(text, "·"))
-	return procedure.Excerpt(text, most)
+	return plaintext.Excerpt(text, most)
 }
 
 // IsInvisible reports whether a rune is a control or format character, such as a direction override. The private-use

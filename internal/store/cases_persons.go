@@ -11,6 +11,7 @@ import (
 
 	"gongzhi/internal/cases/damage"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/claims"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
 	"gongzhi/internal/store/projection"
@@ -27,7 +28,7 @@ type casePersonRow struct {
 
 func (casePersonRow) TableName() string { return "case_persons" }
 
-var _ procedure.Persons = (*Reader)(nil)
+var _ claims.Persons = (*Reader)(nil)
 
 // personDigest returns the keyed digest of an identity number within one procedure. The key is the installation's first
 // secret, which survives rotation.
@@ -39,7 +40,7 @@ func (r *Reader) personDigest(tx *gorm.DB, kind procedure.Kind, number string) (
 	return hex.EncodeToString(secret.For("gongzhi case person 1").Digest(string(kind) + "\x00" + number)), nil
 }
 
-// indexPersons stores the digests of the identity numbers in c. It returns procedure.CodeConcurrent if another form
+// indexPersons stores the digests of the identity numbers in c. It returns claims.CodeConcurrent if another form
 // with one of these numbers was stored after c had been checked.
 func (s *Store) indexPersons(tx *gorm.DB, c record.Command) error {
 	for _, p := range c.Persons {
@@ -62,10 +63,10 @@ func (s *Store) indexPersons(tx *gorm.DB, c record.Command) error {
 
 // CasesOfPerson returns the open, completed or paid cases of a kind whose forms contain the identity number given as
 // number. A filing that has not started yet counts as running. seen is the person's last index row, by which
-// indexPersons detects a concurrent filing. It implements procedure.Persons.
+// indexPersons detects a concurrent filing. It implements claims.Persons.
 func (r *Reader) CasesOfPerson(
 	ctx context.Context, kind procedure.Kind, number string,
-) (cases []procedure.PersonCase, seen int64, err error) {
+) (cases []claims.PersonCase, seen int64, err error) {
 	tx := r.db.Read(ctx)
 	person, err := r.personDigest(tx, kind, number)
 	if err != nil {
@@ -108,7 +109,7 @@ func (r *Reader) CasesOfPerson(
 			}
 		}
 
-		i := slices.IndexFunc(cases, func(c procedure.PersonCase) bool { return c.Number == row.CaseNumber })
+		i := slices.IndexFunc(cases, func(c claims.PersonCase) bool { return c.Number == row.CaseNumber })
 		if i < 0 {
 			form, err := r.CaseForm(ctx, row.CaseNumber)
 			if row.GivenUp && damage.Is(err) {
@@ -118,7 +119,7 @@ func (r *Reader) CasesOfPerson(
 				return nil, 0, err
 			}
 			i = len(cases)
-			cases = append(cases, procedure.PersonCase{
+			cases = append(cases, claims.PersonCase{
 				Number: row.CaseNumber,
 				Filed:  db.Moment(row.At),
 				State:  state,

@@ -10,7 +10,7 @@ import (
 
 	"gorm.io/gorm"
 
-	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/claims"
 	"gongzhi/internal/store/db"
 )
 
@@ -18,9 +18,9 @@ import (
 // and the transaction that stores the checked request fails if another request has raised it meanwhile.
 
 // Claim returns the current version of the optimistic lock on a subject, and the command that last raised it. The
-// version is 0 if none has. It only reads: see LockClaims. It implements procedure.ClaimReader.
-func (r *Reader) Claim(ctx context.Context, subject string) (procedure.Claim, error) {
-	claim := procedure.Claim{Subject: subject}
+// version is 0 if none has. It only reads: see LockClaims. It implements claims.ClaimReader.
+func (r *Reader) Claim(ctx context.Context, subject string) (claims.Claim, error) {
+	claim := claims.Claim{Subject: subject}
 	if db.CheckText(subject) != nil { // it comes from a form that its check is going to refuse
 		return claim, nil
 	}
@@ -33,12 +33,12 @@ func (r *Reader) Claim(ctx context.Context, subject string) (procedure.Claim, er
 }
 
 // LockClaims raises the versions of claims (optimistic locks) and holds their rows until the transaction ends. It
-// returns procedure.CodeConcurrent if a version has changed since it was read. command is the id of the command
+// returns claims.CodeConcurrent if a version has changed since it was read. command is the id of the command
 // being stored, or "".
-func LockClaims(tx *gorm.DB, claims []procedure.Claim, command string) error {
+func LockClaims(tx *gorm.DB, declared []claims.Claim, command string) error {
 	// one order prevents deadlocks
-	bySubject := func(a, b procedure.Claim) int { return strings.Compare(a.Subject, b.Subject) }
-	for _, claim := range slices.SortedFunc(slices.Values(claims), bySubject) {
+	bySubject := func(a, b claims.Claim) int { return strings.Compare(a.Subject, b.Subject) }
+	for _, claim := range slices.SortedFunc(slices.Values(declared), bySubject) {
 		result := tx.Exec(`INSERT INTO claims (subject, version, command) VALUES (?, ?, ?)
 			ON CONFLICT (subject) DO UPDATE SET version = excluded.version, command = excluded.command WHERE claims.version = ?`,
 			claim.Subject, claim.Version+1, command, claim.Version)
@@ -51,9 +51,9 @@ func LockClaims(tx *gorm.DB, claims []procedure.Claim, command string) error {
 
 // LockDeclaredClaims is LockClaims for the claims that are declared in the context of tx, if it stores no command.
 func LockDeclaredClaims(tx *gorm.DB) error {
-	return LockClaims(tx, procedure.TakeClaims(tx.Statement.Context), "")
+	return LockClaims(tx, claims.TakeClaims(tx.Statement.Context), "")
 }
 
 func errConcurrent() error {
-	return db.Conflict(procedure.CodeConcurrent, "他人同时提交了相关内容，请核对后重新提交")
+	return db.Conflict(claims.CodeConcurrent, "他人同时提交了相关内容，请核对后重新提交")
 }

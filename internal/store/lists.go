@@ -10,6 +10,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/worklist"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
 	"gongzhi/internal/store/projection"
@@ -185,7 +186,7 @@ func applyChange(items []procedure.ListItem, c procedure.ListChange) []procedure
 	case c.Op == "remove":
 		return items
 	case i >= 0 && c.KeepsAdmission:
-		items[i] = procedure.WithAdmissionOf(c.Item, items[i])
+		items[i] = worklist.WithAdmissionOf(c.Item, items[i])
 		return items
 	case i >= 0:
 		items[i] = c.Item

@@ -106,7 +106,7 @@ func (r *Reader) caseState(tx *gorm.DB, f *projection.Fold, e procedure.Event) (
 	changesCase := e.Type == procedure.CasePhased || e.Type == procedure.CaseClosed || e.Type == procedure.CaseCorrected
 	if changesCase || mayBeginWork {
 		read = f.Tasks.AllItems
-		if state.Procedure.Board == procedure.Polls {
+		if state.Procedure.Board == voting.Polls {
 			if state.Street, err = findStreetOffice(tx, f.Doc.Unit); err != nil {
 				return state, err
 			}

@@ -6,6 +6,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
 	"gongzhi/internal/store/projection"
@@ -15,7 +16,7 @@ import (
 // case. It only checks that a task of the parent offers such an answer, because the answer itself may be stored after
 // the poll's first events.
 func isOpenedByAnswer(tx *gorm.DB, c record.Case, p procedure.Procedure) (bool, error) {
-	if c.Parent == "" || p.Board != procedure.Polls {
+	if c.Parent == "" || p.Board != voting.Polls {
 		return false, nil
 	}
 	tasks, err := db.Bodies[record.Task](db.Fresh(tx).Table(projection.TasksTable).Where("case_number = ?", c.Parent),

@@ -12,6 +12,7 @@ import (
 
 	"gongzhi/internal/platform/each"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/claims"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
 )
@@ -54,8 +55,8 @@ func (s *Store) SubmitCommand(ctx context.Context, c record.Command) (stored rec
 		return record.Command{}, false, err
 	}
 
-	claims := procedure.TakeClaims(ctx)
-	if len(c.Files)+len(c.Persons)+len(claims) == 0 { // a single statement needs no transaction
+	declared := claims.TakeClaims(ctx)
+	if len(c.Files)+len(c.Persons)+len(declared) == 0 { // a single statement needs no transaction
 		return s.insertOrLoadCommand(s.db.Write(ctx), c)
 	}
 
@@ -63,7 +64,7 @@ func (s *Store) SubmitCommand(ctx context.Context, c record.Command) (stored rec
 		if stored, fresh, err = s.insertOrLoadCommand(tx, c); err != nil || !fresh {
 			return err
 		}
-		if err := LockClaims(tx, claims, c.ID); err != nil {
+		if err := LockClaims(tx, declared, c.ID); err != nil {
 			return err
 		}
 		if err := s.indexPersons(tx, stored); err != nil {

@@ -10,6 +10,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/claims"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
 )
@@ -34,7 +35,7 @@ func (s *Store) StartCase(ctx context.Context, in record.StartCase) (stored reco
 		if stored, fresh, err = s.insertOrLoadCommand(tx, c); err != nil || !fresh {
 			return err
 		}
-		if err := LockClaims(tx, procedure.TakeClaims(ctx), c.ID); err != nil {
+		if err := LockClaims(tx, claims.TakeClaims(ctx), c.ID); err != nil {
 			return err
 		}
 		if err := numberCase(tx, &stored, in.Prefix); err != nil {

@@ -9,6 +9,8 @@ import (
 
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/blocks"
+	"gongzhi/internal/procedure/hook"
+	"gongzhi/internal/procedure/worklist"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
 	"gongzhi/internal/store/projection"
@@ -57,19 +59,19 @@ func (s *Store) completeEvents(tx *gorm.DB, parts []newEvents) error {
 
 // intakeOf returns the intake of a case's built-in procedure. It is zero for a definition, or if no event (stored or in
 // before) starts it.
-func (s *Store) intakeOf(tx *gorm.DB, number string, before []procedure.Event) (procedure.Intake, error) {
+func (s *Store) intakeOf(tx *gorm.DB, number string, before []procedure.Event) (hook.Intake, error) {
 	begun, err := readEarlierEvents(tx, number, before, procedure.CaseStarted)
 	if err != nil || len(begun) == 0 {
-		return procedure.Intake{}, err
+		return hook.Intake{}, err
 	}
 	var p procedure.Started
 	if err := json.Unmarshal(begun[0].Data, &p); err != nil {
-		return procedure.Intake{}, fmt.Errorf("the filing of %s: %w", number, err)
+		return hook.Intake{}, fmt.Errorf("the filing of %s: %w", number, err)
 	}
 	return s.intakes[p.Filing.Kind], nil
 }
 
-// completeListEntry sets e.Fields to the case's procedure.Work (Intake.ListEntry) if e publishes a task list that
+// completeListEntry sets e.Fields to the case's worklist.Work (Intake.ListEntry) if e publishes a task list that
 // writes that work.
 func (s *Store) completeListEntry(tx *gorm.DB, e *procedure.Event, before []procedure.Event) error {
 	var p procedure.Published
@@ -132,7 +134,7 @@ func describeListedWork(tx *gorm.DB, number, version string, before []procedure.
 	}
 	for _, l := range slices.Backward(lists) {
 		var p procedure.Published
-		var w procedure.Work
+		var w worklist.Work
 		if json.Unmarshal(l.Data, &p) == nil && p.Version == version && json.Unmarshal(l.Fields, &w) == nil {
 			return w.Describe(), nil
 		}

@@ -12,6 +12,7 @@ import (
 
 	"gongzhi/internal/platform/groupcommit"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/store/db"
 	"gongzhi/internal/store/rolls"
 )
@@ -28,7 +29,7 @@ type Options struct {
 	// Catalog has the built-in procedures. Reader.Catalog adds those that districts publish.
 	Catalog []procedure.Procedure
 	// Intakes know the texts of their cases. The store calls only their functions for notices and for the list.
-	Intakes map[procedure.Kind]procedure.Intake
+	Intakes map[procedure.Kind]hook.Intake
 	// Traces, if set, gets spans for the statements of traced requests.
 	Traces trace.TracerProvider
 	// KeepAudit is the retention period of the audit log. 0: for ever.
@@ -61,7 +62,7 @@ type Reader struct {
 	kinds    map[procedure.Kind]string
 	vault    *Vault // see EncryptWith
 
-	intakes   map[procedure.Kind]procedure.Intake
+	intakes   map[procedure.Kind]hook.Intake
 	published *publishedCache
 }
 

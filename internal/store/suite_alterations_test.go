@@ -11,6 +11,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 	"gongzhi/internal/store"
@@ -190,13 +191,13 @@ func testAlterations(t *testing.T, bundle storetest.Bundle) {
 	}
 	extendVoting := func(by procedure.Actor) func(dueCase) {
 		return func(c dueCase) {
-			voting := procedure.Clocked{
-				Clock:    procedure.VotingClock,
+			period := procedure.Clocked{
+				Clock:    voting.VotingClock,
 				Deadline: calendar.Deadline{Anchor: inSeptember(1).Start(), Due: inSeptember(7).End()},
 			}
-			c.on(1, procedure.ClockStarted, voting)
-			voting.Deadline.Due = inSeptember(14).End()
-			c.on(8, procedure.ClockRedated, voting)
+			c.on(1, procedure.ClockStarted, period)
+			period.Deadline.Due = inSeptember(14).End()
+			c.on(8, procedure.ClockRedated, period)
 			c.Events[len(c.Events)-1].Actor = by
 		}
 	}

@@ -10,6 +10,7 @@ import (
 
 	"gongzhi/internal/personal"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/claims"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/storetest"
 )
@@ -20,8 +21,8 @@ func testStartClaims(t *testing.T, bundle storetest.Bundle) {
 	storetest.SaveTree(t, bundle)
 	// fileAlone files a case unless one is running. between runs after the check.
 	fileAlone := func(id string, between func()) (record.Command, error) {
-		return procedure.WithClaims(t.Context(), bundle.Store, func(ctx context.Context) (record.Command, error) {
-			if err := procedure.DeclareClaim(ctx, "alone"); err != nil {
+		return claims.WithClaims(t.Context(), bundle.Store, func(ctx context.Context) (record.Command, error) {
+			if err := claims.DeclareClaim(ctx, "alone"); err != nil {
 				return record.Command{}, err
 			}
 			running, err := bundle.Running(ctx, "XW", storetest.Kind)
@@ -45,7 +46,7 @@ func testStartClaims(t *testing.T, bundle storetest.Bundle) {
 	storetest.Refused(t, err, "running")
 	claim, err := bundle.Claim(t.Context(), "alone")
 	require.NoError(t, err)
-	require.Equal(t, procedure.Claim{Subject: "alone", Version: 1, Command: "first"}, claim)
+	require.Equal(t, claims.Claim{Subject: "alone", Version: 1, Command: "first"}, claim)
 
 	ended := storetest.NewScript(first.Case)
 	ended.Ends(procedure.Withdrawn)
@@ -60,9 +61,9 @@ func testStartClaims(t *testing.T, bundle storetest.Bundle) {
 	require.Equal(t, "XW-ZR-2026-002", running[0].Number, "the losers have used no number")
 
 	attempts := 0
-	_, err = procedure.WithClaims(t.Context(), bundle.Store, func(ctx context.Context) (bool, error) {
+	_, err = claims.WithClaims(t.Context(), bundle.Store, func(ctx context.Context) (bool, error) {
 		attempts++
-		require.NoError(t, procedure.DeclareClaim(ctx, "alone"))
+		require.NoError(t, claims.DeclareClaim(ctx, "alone"))
 		if attempts == 1 {
 			require.NoError(t, bundle.DB().Write(ctx).Exec("UPDATE claims SET version = version + 1").Error)
 		}

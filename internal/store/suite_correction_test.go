@@ -12,6 +12,7 @@ import (
 	"gongzhi/internal/cases/awaited"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/blocks"
+	"gongzhi/internal/procedure/wording"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 	"gongzhi/internal/store/storetest"
@@ -61,7 +62,7 @@ func (c closedCase) store(
 		CorrectedFields: procedure.CorrectedFields{Fields: []string{"contact"}, Titles: []string{"联系人"}, Since: 1},
 		Base:            c.desk().Case.Seq,
 		Confirmers:      []procedure.Confirmer{{Holder: storetest.Office}},
-		Notices:         []procedure.Posted{procedure.CorrectionNotice(c.notice)},
+		Notices:         []procedure.Posted{wording.CorrectionNotice(c.notice)},
 		Entries:         []procedure.Registered{entry},
 	}
 

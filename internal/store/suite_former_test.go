@@ -14,6 +14,7 @@ import (
 	"gongzhi/internal/ops"
 	"gongzhi/internal/polls/consent"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/storetest"
 )
@@ -77,7 +78,7 @@ func testOpsFormer(t *testing.T, b storetest.Bundle) {
 	storetest.AppendAll(t, b, s)
 	require.Empty(t, look(), "the roll was shown, for long enough")
 	s.Add(procedure.ClockStarted, procedure.SystemEngine, "", procedure.Clocked{
-		Clock:    procedure.VotingClock,
+		Clock:    voting.VotingClock,
 		Title:    "表决期",
 		Deadline: calendar.Deadline{Anchor: s.Next},
 	})

@@ -12,6 +12,7 @@ import (
 	"gongzhi/internal/notify"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/wording"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/storetest"
 )
@@ -495,7 +496,7 @@ func testIncidentMessages(t *testing.T, b storetest.Bundle) {
 	storetest.SaveUsers(t, b, "far")
 	m.appoint("far", procedure.Holder{Unit: "LH-CZ", Role: procedure.Operator})
 	found := func(kind ops.Kind, unit, text string) fixedDetector {
-		return fixedDetector{kind, []ops.Finding{{Cause: "c", Unit: unit, Sentence: procedure.Sentence{Text: text}}}}
+		return fixedDetector{kind, []ops.Finding{{Cause: "c", Unit: unit, Sentence: wording.Sentence{Text: text}}}}
 	}
 	storetest.Sweep(t,
 		b,
@@ -564,7 +565,7 @@ func testAcknowledgedVacancy(t *testing.T, b storetest.Bundle) {
 	finding := ops.Finding{
 		Cause:    "c",
 		Unit:     "0101",
-		Sentence: procedure.Sentence{Text: "岗位空缺。"},
+		Sentence: wording.Sentence{Text: "岗位空缺。"},
 		Cases:    []ops.Affected{{Number: "XW-ZR-2026-001"}},
 	}
 
@@ -608,7 +609,7 @@ func testReturningIncident(t *testing.T, b storetest.Bundle) {
 	for minute := range 61 {
 		failing := fixedDetector{ops.Storage, nil}
 		if minute%2 == 0 {
-			failing = fixedDetector{ops.Storage, []ops.Finding{{Cause: "c", Sentence: procedure.Sentence{Text: "已满。"}}}}
+			failing = fixedDetector{ops.Storage, []ops.Finding{{Cause: "c", Sentence: wording.Sentence{Text: "已满。"}}}}
 		}
 
 		at := night.Case.Add(time.Duration(minute) * time.Minute)
@@ -637,7 +638,7 @@ func testIncidentDistrict(t *testing.T, b storetest.Bundle) {
 
 	finding := ops.Finding{
 		Cause:    "c",
-		Sentence: procedure.Sentence{Text: "程序出错。"},
+		Sentence: wording.Sentence{Text: "程序出错。"},
 		Cases:    []ops.Affected{{Number: "XW-ZR-2026-001"}},
 	}
 
@@ -656,7 +657,7 @@ func testAdviceForATaskByName(t *testing.T, b storetest.Bundle) {
 		Cause:    "user/sun",
 		Unit:     "0201",
 		Facts:    map[string]string{"user": "sun"},
-		Sentence: procedure.Sentence{Text: "已不在原岗位。"},
+		Sentence: wording.Sentence{Text: "已不在原岗位。"},
 	}
 	storetest.Sweep(t, b, storetest.Now, fixedDetector{ops.Unmanned, []ops.Finding{left}})
 	m.runDays(1, 1)

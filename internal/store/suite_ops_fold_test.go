@@ -10,7 +10,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/ops"
-	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/wording"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store"
 	"gongzhi/internal/store/storetest"
@@ -46,7 +46,7 @@ func finding(cause, unit string, since time.Time, cases ...string) ops.Finding {
 		Unit:        unit,
 		Since:       since,
 		Responsible: "示例",
-		Sentence:    procedure.Sentence{Text: "卡住：" + cause + "。"},
+		Sentence:    wording.Sentence{Text: "卡住：" + cause + "。"},
 	}
 	for _, number := range cases {
 		f.Cases = append(f.Cases, ops.Affected{Number: number, Task: number + "/2"})

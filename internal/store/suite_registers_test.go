@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/wording"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
 	"gongzhi/internal/store/storetest"
@@ -163,7 +164,7 @@ func testRegisterRecorded(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, err)
 	require.JSONEq(t, `{"name":"示例医院","contact":"示例-王"}`, string(list[1].Fields))
 	require.JSONEq(t, `{"name":"示例医院","contact":"示例-李"}`, string(list[4].Fields))
-	text, _ := procedure.EventText(list[1])
+	text, _ := wording.EventText(list[1])
 	require.Equal(t, "记入台账「驻区单位」：示例医院（结对中）。", text)
 	require.Empty(t, verifyCase(t, b, s.Number).Broken)
 
@@ -171,7 +172,7 @@ func testRegisterRecorded(t *testing.T, b storetest.Bundle) {
 	nameless := enter(t, b, "XW", "0101", 2, "结对中", `{"name":"　","contact":"示例-赵"}`)
 	list, err = b.Events(ctx, nameless.Number, 0, 0)
 	require.NoError(t, err)
-	text, _ = procedure.EventText(list[1])
+	text, _ = wording.EventText(list[1])
 	require.Equal(t, "未记入台账「驻区单位」：未填写「单位名称」。", text)
 	require.Equal(t, []string{`0101 "示例医院" 结对中 联系人="示例-李"`}, rowsOf(t, b, record.RegisterFilter{}))
 

@@ -8,12 +8,13 @@ import (
 	"gongzhi/internal/admissions/admission"
 	"gongzhi/internal/polls/consent"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/store/storetest"
 )
 
 // runSuite runs the suite of the core store; url gives each test a migrated database of its own.
 func runSuite(t *testing.T, url func(testing.TB) string) {
-	intakes := map[procedure.Kind]procedure.Intake{
+	intakes := map[procedure.Kind]hook.Intake{
 		admission.Kind: admission.Intake(nil),
 		consent.Kind:   consent.Intake(nil),
 	}

@@ -12,6 +12,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/claims"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 	"gongzhi/rules"
@@ -259,7 +260,7 @@ func (s *Service) checkRules(ctx context.Context, in *rest.Body[RuleDraft]) (*re
 func (s *Service) proposeRules(
 	ctx context.Context, in *rest.Body[RuleProposalInput],
 ) (*rest.Reply[DistrictRules], error) {
-	return procedure.WithClaims(ctx, s.Cases.Reader, func(ctx context.Context) (*rest.Reply[DistrictRules], error) {
+	return claims.WithClaims(ctx, s.Cases.Reader, func(ctx context.Context) (*rest.Reply[DistrictRules], error) {
 		return s.attemptRuleProposal(ctx, in)
 	})
 }
@@ -287,7 +288,7 @@ func (s *Service) attemptRuleProposal(
 	if err != nil {
 		return nil, err
 	}
-	if err := procedure.DeclareClaim(ctx, "rules/"+d.Code); err != nil {
+	if err := claims.DeclareClaim(ctx, "rules/"+d.Code); err != nil {
 		return nil, err
 	}
 

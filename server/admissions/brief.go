@@ -11,6 +11,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/admissions/burden"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 )
@@ -21,7 +22,7 @@ const unfoldedLoads = 5
 // addLoads adds to the joint meeting's task what the application's communities already carry in its weeks.
 //
 // It counts the whole district, whatever the reader sees, because a part would understate the load. It names no case.
-func (s *Service) addLoads(ctx context.Context, c record.Case, stage string, b *procedure.Brief) error {
+func (s *Service) addLoads(ctx context.Context, c record.Case, stage string, b *hook.Brief) error {
 	if stage != s.Hooks.Stages.Decision {
 		return nil
 	}
@@ -74,10 +75,10 @@ func describeWeeks(monday, sunday calendar.Date) string {
 }
 
 // loadTable lists the loads, the heaviest first.
-func loadTable(loads []burden.Load, units record.Tree) procedure.BriefTable {
-	t := procedure.BriefTable{
+func loadTable(loads []burden.Load, units record.Tree) hook.BriefTable {
+	t := hook.BriefTable{
 		Folded: len(loads) > unfoldedLoads,
-		Columns: []procedure.BriefColumn{
+		Columns: []hook.BriefColumn{
 			{Title: "社区", Main: true},
 			{Title: "同期事项", Numeric: true},
 			{Title: "同期事项总工作量", Numeric: true},

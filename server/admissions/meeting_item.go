@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/admissions"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/record"
 )
 
@@ -22,7 +23,7 @@ type MeetingItem struct {
 	Step        string            `json:"step" enum:"hearing,review,decision,other" doc:"the step that the case is at: the hearings, the joint review, the meeting's decision, or any other"`
 	LastDay     string            `json:"last_day,omitempty" doc:"the last day of that step"`
 	Opinions    []MeetingOpinion  `json:"opinions" doc:"the opinions of streets, communities and reviewers, the objections first"`
-	Brief       procedure.Brief   `json:"brief" doc:"the warnings for the meeting, and what the communities already carry; empty unless the step is review or decision"`
+	Brief       hook.Brief        `json:"brief" doc:"the warnings for the meeting, and what the communities already carry; empty unless the step is review or decision"`
 	Reports     string            `json:"reports" doc:"the proposed value of the field reports"`
 	EarliestDay calendar.Date     `json:"earliest_day,omitzero" doc:"the first day on which the meeting can have decided the application"`
 	Enters      bool              `json:"enters,omitempty" doc:"whether the session works in the office that enters the result"`

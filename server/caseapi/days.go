@@ -8,6 +8,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/schedule"
 	"gongzhi/internal/record"
 	"gongzhi/server/rest"
 )
@@ -64,7 +65,7 @@ func (s *Service) caseDays(ctx context.Context, in *rest.CasePath) (*rest.Reply[
 // markEnd returns the last mark of a closed case's timeline, which states its result.
 func markEnd(c record.Case) cases.DayMark {
 	return cases.DayMark{
-		DayStep: procedure.DayStep{Key: "end", Title: c.NotedResult(), Day: calendar.DateOf(*c.ClosedAt)},
+		DayStep: schedule.DayStep{Key: "end", Title: c.NotedResult(), Day: calendar.DateOf(*c.ClosedAt)},
 		State:   "done",
 	}
 }
@@ -101,7 +102,7 @@ func markProgress(
 		}
 		stage, _ := kind.Stage(t.Stage)
 		line = append(line, cases.DayMark{
-			DayStep: procedure.DayStep{
+			DayStep: schedule.DayStep{
 				Key:   t.ID,
 				Title: t.Title,
 				Stage: t.Stage,
@@ -117,7 +118,7 @@ func markProgress(
 			continue
 		}
 		m := cases.DayMark{
-			DayStep: procedure.DayStep{Key: "held-" + w.Wait, Day: calendar.DateOf(w.Since), Basis: w.Basis},
+			DayStep: schedule.DayStep{Key: "held-" + w.Wait, Day: calendar.DateOf(w.Since), Basis: w.Basis},
 			State:   "held",
 		}
 		m.Title = w.For + "前暂停办理"

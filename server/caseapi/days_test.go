@@ -9,6 +9,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/schedule"
 	"gongzhi/internal/record"
 )
 
@@ -23,7 +24,7 @@ func TestProgress(t *testing.T) {
 	}
 
 	mark := func(key, on, state string) cases.DayMark {
-		return cases.DayMark{DayStep: procedure.DayStep{Key: key, Stage: key, Day: day(on)}, State: state}
+		return cases.DayMark{DayStep: schedule.DayStep{Key: key, Stage: key, Day: day(on)}, State: state}
 	}
 
 	plan := []cases.DayMark{
@@ -72,7 +73,7 @@ func TestProgress(t *testing.T) {
 	}, say(tasks, held, "2026-11-12"))
 	require.Equal(t, "late", plan[1].State, "others read the same plan")
 
-	right := cases.DayMark{DayStep: procedure.DayStep{Key: "challenge", Day: day("2026-11-02")}, State: "done"}
+	right := cases.DayMark{DayStep: schedule.DayStep{Key: "challenge", Day: day("2026-11-02")}, State: "done"}
 	for today, want := range map[string]string{"2026-11-01": "coming", "2026-11-02": "done"} {
 		require.Equal(t, want,
 			markProgress(procedure.Procedure{}, []cases.DayMark{right}, nil, nil, day(today))[0].State, today)

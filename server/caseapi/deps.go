@@ -18,6 +18,7 @@ import (
 	"gongzhi/internal/payments/money"
 	"gongzhi/internal/personal"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/worklist"
 	"gongzhi/internal/record"
 	"gongzhi/server/auth"
 	"gongzhi/server/module"
@@ -67,7 +68,7 @@ func (s *Service) Module() module.Module {
 
 // Reader is the part of the store that this package reads.
 type Reader interface {
-	procedure.Emergencies
+	worklist.Emergencies
 	Attachment(ctx context.Context, id string) (record.Attachment, error)
 	Attachments(ctx context.Context, ids []string) ([]record.Attachment, error)
 	// Calendar returns a version of the calendar. The empty version means the current one.

@@ -7,14 +7,15 @@ import (
 	"time"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/schedule"
 	"gongzhi/server/rest"
 )
 
 // Forecaster simulates the rest of a case (日程推算). A filing without a number stands for a case filed now.
 type Forecaster interface {
 	Forecast(
-		ctx context.Context, f procedure.Filing, form json.RawMessage, assumed []procedure.Assumption,
-	) (procedure.Forecast, error)
+		ctx context.Context, f procedure.Filing, form json.RawMessage, assumed []schedule.Assumption,
+	) (schedule.Forecast, error)
 }
 
 // forecastTimeout is how long a forecast may take.
@@ -22,7 +23,7 @@ const forecastTimeout = 20 * time.Second
 
 // Assumptions are the days on which a forecast assumes that each body answers.
 type Assumptions struct {
-	Assumed []procedure.Assumption `json:"assumed,omitempty" maxItems:"100"`
+	Assumed []schedule.Assumption `json:"assumed,omitempty" maxItems:"100"`
 }
 
 // FormAssumptions are the Assumptions for an application that is not filed yet, with its form.
@@ -34,7 +35,7 @@ type FormAssumptions struct {
 // forecastCase simulates the rest of an open case that the session sees.
 func (s *Service) forecastCase(
 	ctx context.Context, request *rest.CaseBody[Assumptions],
-) (*rest.Reply[procedure.Forecast], error) {
+) (*rest.Reply[schedule.Forecast], error) {
 	kase, err := s.Access.VisibleCase(ctx, request.Number)
 	if err != nil {
 		return nil, err
@@ -54,7 +55,7 @@ func (s *Service) forecastCase(
 // forecastForm validates an application and simulates the case that it would start. Nothing is stored.
 func (s *Service) forecastForm(
 	ctx context.Context, request *rest.KindBody[FormAssumptions],
-) (*rest.Reply[procedure.Forecast], error) {
+) (*rest.Reply[schedule.Forecast], error) {
 	kind := procedure.Kind(request.Kind)
 	intake, filer, err := s.Cases.IntakeForCheck(ctx, kind)
 	if err != nil {
@@ -79,8 +80,8 @@ func (s *Service) forecastForm(
 
 // runForecast simulates a case within forecastTimeout. It refuses an assumed day in the past.
 func (s *Service) runForecast(
-	ctx context.Context, filing procedure.Filing, form json.RawMessage, assumed []procedure.Assumption,
-) (*rest.Reply[procedure.Forecast], error) {
+	ctx context.Context, filing procedure.Filing, form json.RawMessage, assumed []schedule.Assumption,
+) (*rest.Reply[schedule.Forecast], error) {
 	if s.Forecaster == nil {
 		return nil, procedure.ErrNotFound
 	}
@@ -105,13 +106,13 @@ func (s *Service) runForecast(
 }
 
 // isInThePast reports whether an assumption names a day before today.
-func (s *Service) isInThePast(assumption procedure.Assumption) bool {
+func (s *Service) isInThePast(assumption schedule.Assumption) bool {
 	return assumption.Day.String() < s.Clock.Today()
 }
 
 // placeOnGraph ties a forecast to the graph of the filing's procedure. The forecast stays as it is if the procedure has
 // no graph or cannot be read.
-func (s *Service) placeOnGraph(ctx context.Context, forecast *procedure.Forecast, filing procedure.Filing) {
+func (s *Service) placeOnGraph(ctx context.Context, forecast *schedule.Forecast, filing procedure.Filing) {
 	proc, _ := s.Cases.ProcedureOf(ctx, filing.Kind, filing.Version)
 	if own := proc.ForFiling(filing).Graph; own != nil {
 		forecast.PlaceOn(own)

@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/internal/polls/consent"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/schedule"
 	"gongzhi/internal/record"
 	"gongzhi/rules"
 	"gongzhi/server/admin"
@@ -21,7 +22,7 @@ func TestForecastRefusals(t *testing.T) {
 	c, path := w.As("clerk"), "/cases/XW-ZR-2026-014/forecast"
 	on := func(day string) string { return `{"assumed":[{"step":"review#1","day":"` + day + `"}]}` }
 	require.Equal(t, "2026-09-21",
-		servertest.Read[procedure.Forecast](t, c.Do(http.MethodPost, path, on("2026-09-21"))).End)
+		servertest.Read[schedule.Forecast](t, c.Do(http.MethodPost, path, on("2026-09-21"))).End)
 	servertest.RefusedWith(t, c.Do(http.MethodPost, path, on("2026-09-20")), 422, "forecast.past")
 	require.Equal(t, 422, c.Do(http.MethodPost, path, on("2026-09-31")).Code)
 	servertest.RefusedWith(t, c.Do(http.MethodPost, "/procedures/admission/forecast", `{"form":{"title":"商户扫码率"}}`),

@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/internal/cases"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/required"
 	"gongzhi/server/rest"
 )
@@ -31,7 +32,7 @@ func (c CheckInput) asksForMarks() bool {
 
 // Check is what the server says of a form that is being typed.
 type Check struct {
-	procedure.Check
+	hook.Check
 	Marks *required.FieldMarks `json:"marks,omitempty" doc:"the marks of the fields that the request names in mark"`
 }
 

@@ -12,6 +12,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/lists"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/worklist"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 	"gongzhi/rules"
@@ -181,7 +182,7 @@ func (s *Service) restrictToCommunities(
 		if err != nil && !procedure.IsNotFound(err) {
 			return yes, err
 		}
-		bound = append(bound, procedure.AdmittedCommunities(current)...)
+		bound = append(bound, worklist.AdmittedCommunities(current)...)
 	}
 
 	if bound = units.Successors(bound); len(bound) == 0 {

@@ -5,19 +5,20 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
-	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
+	"gongzhi/internal/procedure/worklist"
 	"gongzhi/internal/slicex"
 	"gongzhi/server/rest"
 )
 
 // previewCaseList returns how an open case will change the task list and what the notice will say; it is empty
 // for any other case.
-func (s *Service) previewCaseList(ctx context.Context, in *rest.CasePath) (*rest.Reply[procedure.ListPreview], error) {
+func (s *Service) previewCaseList(ctx context.Context, in *rest.CasePath) (*rest.Reply[worklist.ListPreview], error) {
 	kase, err := s.Access.VisibleCase(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
-	view := procedure.ListPreview{Changes: []ItemChange{}}
+	view := worklist.ListPreview{Changes: []ItemChange{}}
 	if preview := s.Cases.Intakes[kase.Kind].Publishes; preview != nil && kase.State.Open() {
 		view, err = preview(ctx, in.Number, calendar.DateOf(s.Clock.Now()))
 	}
@@ -26,13 +27,13 @@ func (s *Service) previewCaseList(ctx context.Context, in *rest.CasePath) (*rest
 
 // listAlikeCases returns the other open applications for the same work or by the same person, as a
 // warning to the decider.
-func (s *Service) listAlikeCases(ctx context.Context, in *rest.CasePath) (*rest.Reply[[]procedure.AlikeCase], error) {
+func (s *Service) listAlikeCases(ctx context.Context, in *rest.CasePath) (*rest.Reply[[]hook.AlikeCase], error) {
 	kase, err := s.Access.VisibleCase(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
 
-	found := []procedure.AlikeCase{}
+	found := []hook.AlikeCase{}
 	findAlike := s.Cases.Intakes[kase.Kind].Alike
 	if findAlike == nil && kase.State.Open() {
 		found, err = s.Cases.SamePersonCases(ctx, kase)
@@ -46,7 +47,7 @@ func (s *Service) listAlikeCases(ctx context.Context, in *rest.CasePath) (*rest.
 	if err != nil {
 		return nil, err
 	}
-	numbers := slicex.Map(alike, func(a procedure.AlikeCase) string { return a.Number })
+	numbers := slicex.Map(alike, func(a hook.AlikeCase) string { return a.Number })
 
 	visible, err := s.Reader.Visible(ctx, access.From(ctx).Scope, numbers)
 	for _, a := range alike {

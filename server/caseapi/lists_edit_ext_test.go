@@ -12,6 +12,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/lists"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/worklist"
 	"gongzhi/internal/record"
 	"gongzhi/server/caseapi"
 	"gongzhi/server/servertest"
@@ -128,7 +129,7 @@ func TestAdmittedWorkBeforeItsFirstDay(t *testing.T) {
 	for days, want := range map[int]string{0: "已在协助清单中", 1: "已准入，尚未开始"} {
 		w := servertest.New(t, servertest.WithForm(`{"communities":["0101"]}`))
 		start := calendar.DateOf(w.Now).AddDays(days)
-		item := procedure.Work{From: start.String()}.ApplyTo(procedure.ListItem{
+		item := worklist.Work{From: start.String()}.ApplyTo(procedure.ListItem{
 			No:    "2026.2-1",
 			Title: "网点摸底登记",
 			Kind:  "assist",

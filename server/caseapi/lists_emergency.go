@@ -8,6 +8,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/lists"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/worklist"
 	"gongzhi/internal/slicex"
 )
 
@@ -33,13 +34,13 @@ type emergencies struct {
 // findEmergencies returns the matching emergency work of the caller's community or, for a caller outside a community,
 // that whose case he may see.
 func (s *Service) findEmergencies(ctx context.Context, in *searchInput) (found emergencies, err error) {
-	all, err := procedure.FindEmergencyWork(ctx, s.Reader, in.District, calendar.DateOf(s.Clock.Now()), in.Q)
+	all, err := worklist.FindEmergencyWork(ctx, s.Reader, in.District, calendar.DateOf(s.Clock.Now()), in.Q)
 	if err != nil {
 		return found, err
 	}
 
 	caller := access.From(ctx)
-	numbers := slicex.Map(all, func(w procedure.EmergencyWork) string { return w.Case })
+	numbers := slicex.Map(all, func(w worklist.EmergencyWork) string { return w.Case })
 	visible, err := s.Reader.Visible(ctx, caller.Scope, numbers)
 	if err != nil {
 		return found, err

@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/internal/cases"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/wording"
 	"gongzhi/internal/record"
 	"gongzhi/server/caseapi"
 	"gongzhi/server/servertest"
@@ -47,7 +48,7 @@ func TestNotices(t *testing.T) {
 		DistrictName: "星梧区",
 		Open:         true,
 		MayObject:    true,
-		ObjectLeft:   &procedure.TimeLeft{Text: "今天到期", Tone: procedure.ToneYellow},
+		ObjectLeft:   &wording.TimeLeft{Text: "今天到期", Tone: wording.ToneYellow},
 	}, page.Items[0])
 	require.Equal(t, cases.NoticeView{Notice: page.Items[2].Notice, DistrictName: "星梧区"}, page.Items[2])
 

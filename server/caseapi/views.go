@@ -2,6 +2,7 @@ package caseapi
 
 import (
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/worklist"
 	"gongzhi/internal/record"
 )
 
@@ -53,7 +54,7 @@ type ListDiff struct {
 }
 
 // ItemChange is an item that differs between two versions of a list.
-type ItemChange = procedure.ItemChange
+type ItemChange = worklist.ItemChange
 
 // DraftView is a draft with its files described.
 type DraftView struct {

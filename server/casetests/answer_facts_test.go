@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/server/servertest"
 )
 
@@ -17,16 +18,16 @@ func TestAnAnswerThatChangesAFiledFieldMeetsTheRulesOfTheFiling(t *testing.T) {
 	w := servertest.Supplementing(t)
 	w.Kind.Stages[len(w.Kind.Stages)-1].Writes = []string{"title"}
 	intake := servertest.Intake()
-	intake.Check = func(ctx context.Context, form []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
+	intake.Check = func(ctx context.Context, form []byte, who procedure.Filer, now time.Time) (hook.Check, error) {
 		if who.Stage == servertest.SupplementTask().Stage { // this stage has no rules of its own
-			return procedure.Check{OK: true}, nil
+			return hook.Check{OK: true}, nil
 		}
 		return servertest.Intake().Check(ctx, form, who, now)
 	}
 	w.App.Cases.Intakes[w.Kind.Kind] = intake
 	clerk, path := w.As("clerk"), w.TaskPath(servertest.SupplementID)
 
-	check := servertest.ReadOK[procedure.Check](t, clerk.Do(http.MethodPost, path+"/check", `{"form":{"title":"扫码率"}}`))
+	check := servertest.ReadOK[hook.Check](t, clerk.Do(http.MethodPost, path+"/check", `{"form":{"title":"扫码率"}}`))
 	require.False(t, check.OK)
 	r := clerk.Do(http.MethodPost, path+"/actions", `{"action":"answer","answer":"submit","form":{"title":"扫码率"}}`)
 	problem := servertest.RefusedWith(t, r, 422, "case.blocked")

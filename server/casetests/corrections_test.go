@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/internal/cases"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/server/servertest"
 )
 
@@ -49,7 +50,7 @@ func TestCorrection_OfTheApplicationItself(t *testing.T) {
 	c := w.As("clerk")
 	// It is judged as a new one is, while it is typed and when it is sent; what followed from the first
 	// cannot be changed.
-	check := servertest.Read[procedure.Check](t, c.Do(http.MethodPost, path+"/check", `{"form":{"title":"扫码率"}}`))
+	check := servertest.Read[hook.Check](t, c.Do(http.MethodPost, path+"/check", `{"form":{"title":"扫码率"}}`))
 	require.False(t, check.OK)
 	servertest.RefusedWith(t, c.Do(http.MethodPost, path+"/actions", submit(`{"title":"扫码率"}`)), 422, "case.blocked")
 	p := servertest.RefusedWith(t, c.Do(http.MethodPost, path+"/actions", submit(`{"title":"x","urgent":true}`)), 422,

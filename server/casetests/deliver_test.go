@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/record"
 	"gongzhi/server/servertest"
 )
@@ -133,13 +134,13 @@ func TestDoubleClickOnACase(t *testing.T) {
 }
 
 // crossed is an intake in whose check something else happens, once; it then finds the application filed already.
-func crossed(pending *func()) procedure.Intake {
+func crossed(pending *func()) hook.Intake {
 	intake := servertest.Intake()
-	intake.Check = func(ctx context.Context, form []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
+	intake.Check = func(ctx context.Context, form []byte, who procedure.Filer, now time.Time) (hook.Check, error) {
 		if by := *pending; by != nil {
 			*pending = nil
 			by()
-			return procedure.Check{}, procedure.Conflictf("case.running", "已有相同的申请。")
+			return hook.Check{}, procedure.Conflictf("case.running", "已有相同的申请。")
 		}
 		return servertest.Intake().Check(ctx, form, who, now)
 	}
@@ -273,7 +274,7 @@ func TestLateAnswerIsRecorded(t *testing.T) {
 }
 
 // reapplying is an intake that accepts every form as the one reapplication that the sample case allows.
-func reapplying() procedure.Intake {
+func reapplying() hook.Intake {
 	intake := servertest.Intake()
 	intake.File = func(
 		ctx context.Context, form []byte, who procedure.Filer, at time.Time,

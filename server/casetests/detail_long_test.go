@@ -11,6 +11,7 @@ import (
 
 	"gongzhi/internal/cases"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 	"gongzhi/server/servertest"
@@ -212,9 +213,9 @@ func TestTheHolderOfATaskReadsNoMoreRowsInLaterMonths(t *testing.T) {
 	var briefed []procedure.Event
 	intake := c.App.Cases.Intakes["admission"]
 	intake.BriefEndsAt = procedure.Executing
-	intake.Brief = func(_ context.Context, in procedure.Briefing) (procedure.Brief, error) {
+	intake.Brief = func(_ context.Context, in hook.Briefing) (hook.Brief, error) {
 		briefed = in.Events
-		return procedure.Brief{}, nil
+		return hook.Brief{}, nil
 	}
 	c.App.Cases.Intakes["admission"] = intake
 	c.Record(servertest.SampleNumber, procedure.CasePhased, procedure.Phased{State: procedure.Executing})

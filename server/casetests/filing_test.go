@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/internal/cases"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/record"
 	"gongzhi/server/rest"
 	"gongzhi/server/servertest"
@@ -31,10 +32,10 @@ func TestFiling(t *testing.T) {
 	require.Empty(t, w.Commands())
 	require.Equal(t, 1, w.Rows("drafts"))
 
-	check := servertest.Read[procedure.Check](t,
+	check := servertest.Read[hook.Check](t,
 		c.Do(http.MethodPost, "/procedures/admission/check", `{"form":{"title":"商户扫码率 95%"}}`))
 	require.False(t, check.OK)
-	check = servertest.Read[procedure.Check](t,
+	check = servertest.Read[hook.Check](t,
 		c.Keyed("", http.MethodPost, "/procedures/admission/check", `{"form":{}}`))
 	require.True(t, check.OK)
 	require.Equal(t, int64(4_800_000), check.Money.TotalFen)

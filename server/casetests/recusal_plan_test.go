@@ -9,14 +9,16 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
+	"gongzhi/internal/procedure/schedule"
 	"gongzhi/server/servertest"
 )
 
 // planning is an intake whose timetable has one step, in the filer's community.
-func planning() procedure.Intake {
-	return procedure.Intake{
-		Check: func(context.Context, []byte, procedure.Filer, time.Time) (procedure.Check, error) {
-			return procedure.Check{Plan: []procedure.PlanStep{{Stage: "advice", Who: []string{"槐荫社区"}}}}, nil
+func planning() hook.Intake {
+	return hook.Intake{
+		Check: func(context.Context, []byte, procedure.Filer, time.Time) (hook.Check, error) {
+			return hook.Check{Plan: []schedule.PlanStep{{Stage: "advice", Who: []string{"槐荫社区"}}}}, nil
 		},
 	}
 }
@@ -31,7 +33,7 @@ func TestTheTimetableNamesTheSubstituteOfTheApplicant(t *testing.T) {
 			Seat: procedure.Seat{Role: procedure.PartySecretary, Where: procedure.AtInitiator},
 		})
 		w.AlsoHolds(secretary, "0101", procedure.PartySecretary)
-		check := servertest.Read[procedure.Check](t,
+		check := servertest.Read[hook.Check](t,
 			w.As("director").Do(http.MethodPost, "/procedures/admission/check", `{"form":{}}`))
 		require.Equal(t, []string{want}, check.Plan[0].Who)
 	}

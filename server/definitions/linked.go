@@ -9,6 +9,7 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/record"
 )
 
@@ -133,7 +134,7 @@ func (s *Service) checkChildStep(
 	d *flow.Definition,
 	l flow.Line,
 	child procedure.Procedure,
-	intake procedure.Intake,
+	intake hook.Intake,
 	who procedure.Filer,
 ) (flaws, warnings []flow.Flaw, err error) {
 	if flaws, warnings = d.CheckOpen(l, child); len(flaws) > 0 || who.Actor.Unit == "" {

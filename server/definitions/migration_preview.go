@@ -12,6 +12,7 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/internal/record"
 	"gongzhi/server/rest"
 )
@@ -129,7 +130,7 @@ func (s *Service) previewRow(
 			return row, err
 		}
 		if stand.Who == "" && len(waits) == 1 && waits[0].Until != nil {
-			view.Day = calendar.DateOf(procedure.LastMoment(*waits[0].Until))
+			view.Day = calendar.DateOf(voting.LastMoment(*waits[0].Until))
 		}
 		row.Stands = record.AppendOnce(row.Stands, view)
 	}

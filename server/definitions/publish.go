@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/schedule"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 	"gongzhi/internal/staff/vacancy"
@@ -23,7 +24,7 @@ import (
 type Rehearser interface {
 	Rehearse(
 		ctx context.Context, district string, d *flow.Definition, way flow.Way, from time.Time,
-	) ([]procedure.DiaryLine, error)
+	) ([]schedule.DiaryLine, error)
 }
 
 // ProofRequest is a draft definition to validate, and the path through it to simulate.
@@ -36,15 +37,15 @@ type ProofRequest struct {
 
 // DefinitionProof is the result of validating and simulating a definition.
 type DefinitionProof struct {
-	Flaws    []flow.Flaw           `json:"flaws" doc:"the flaws of the definition; with none, it can be published"`
-	Warnings []flow.Flaw           `json:"warnings" doc:"the warnings about what is probably not meant; they do not keep the definition from being published"`
-	Words    []flow.Wording        `json:"words" doc:"the order of the definition's steps, in words"`
-	Picture  *flow.Picture         `json:"picture,omitempty" doc:"the picture of the order of the steps, on request; absent if it is far too long, or two lines have one name"`
-	Changes  []flow.Difference     `json:"changes" doc:"the differences from the version in force, or else from the definition's template"`
-	Ways     []string              `json:"ways" doc:"a few ways through the definition that together pass every answer; none while it has flaws of its own"`
-	Way      int                   `json:"way"`
-	Diary    []procedure.DiaryLine `json:"diary" doc:"the simulated course of the chosen way"`
-	Starts   []flow.Occurrence     `json:"starts,omitempty" doc:"the next dates of its schedule"`
+	Flaws    []flow.Flaw          `json:"flaws" doc:"the flaws of the definition; with none, it can be published"`
+	Warnings []flow.Flaw          `json:"warnings" doc:"the warnings about what is probably not meant; they do not keep the definition from being published"`
+	Words    []flow.Wording       `json:"words" doc:"the order of the definition's steps, in words"`
+	Picture  *flow.Picture        `json:"picture,omitempty" doc:"the picture of the order of the steps, on request; absent if it is far too long, or two lines have one name"`
+	Changes  []flow.Difference    `json:"changes" doc:"the differences from the version in force, or else from the definition's template"`
+	Ways     []string             `json:"ways" doc:"a few ways through the definition that together pass every answer; none while it has flaws of its own"`
+	Way      int                  `json:"way"`
+	Diary    []schedule.DiaryLine `json:"diary" doc:"the simulated course of the chosen way"`
+	Starts   []flow.Occurrence    `json:"starts,omitempty" doc:"the next dates of its schedule"`
 }
 
 // Revision is the revision of a definition that the client read (optimistic locking).

@@ -11,6 +11,7 @@ import (
 
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/schedule"
 	"gongzhi/server/definitions"
 	"gongzhi/server/servertest"
 )
@@ -23,7 +24,7 @@ type gated struct {
 
 func (g *gated) Rehearse(
 	context.Context, string, *flow.Definition, flow.Way, time.Time,
-) ([]procedure.DiaryLine, error) {
+) ([]schedule.DiaryLine, error) {
 	<-g.gate
 	g.played.Add(1)
 	return nil, nil

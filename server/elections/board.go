@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/cases/damage"
 	"gongzhi/internal/elections"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/schedule"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 	"gongzhi/rules"
@@ -26,7 +27,7 @@ import (
 type plannedElection struct {
 	row       ElectionRow // its Case field is not set
 	findings  []procedure.Finding
-	plan      procedure.DayPlan
+	plan      schedule.DayPlan
 	done      map[string]calendar.Date
 	unit      string // the community that votes
 	profiles  map[string]elections.Profile
@@ -358,7 +359,7 @@ type trialInput struct {
 type ElectionTrial struct {
 	Day      string              `json:"day"`
 	Line     []cases.DayMark     `json:"line"`
-	Moves    []procedure.DayMove `json:"moves" doc:"the days that change"`
+	Moves    []schedule.DayMove  `json:"moves" doc:"the days that change"`
 	Findings []procedure.Finding `json:"findings" doc:"the legal objections to the days as they would be"`
 }
 

@@ -10,13 +10,14 @@ import (
 	"gongzhi/internal/elections/count"
 	"gongzhi/internal/elections/electorate"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 )
 
 // completeBrief adds to a task's brief, the summary that its holder reads before deciding. Every stage is warned if
 // the election counts people who may not vote.
-func (s *Service) completeBrief(ctx context.Context, kase record.Case, stage string, b *procedure.Brief) error {
+func (s *Service) completeBrief(ctx context.Context, kase record.Case, stage string, b *hook.Brief) error {
 	if err := s.completeStageBrief(ctx, kase, stage, b); err != nil {
 		return err
 	}
@@ -32,7 +33,7 @@ func (s *Service) completeBrief(ctx context.Context, kase record.Case, stage str
 
 // completeStageBrief adds what depends on the stage: a link to the page on which the work is done, the objections to
 // the voters' roll, or the count that the witness must confirm.
-func (s *Service) completeStageBrief(ctx context.Context, kase record.Case, stage string, b *procedure.Brief) error {
+func (s *Service) completeStageBrief(ctx context.Context, kase record.Case, stage string, b *hook.Brief) error {
 	switch stage {
 	case "roll":
 		b.AddLink("导入和核对选民名单", "%s/roll", electionLink(kase.Number))
@@ -66,7 +67,7 @@ func (s *Service) completeStageBrief(ctx context.Context, kase record.Case, stag
 }
 
 // warnOfDuplicates says how many voters are also on another community's roll. It names nobody.
-func (s *Service) warnOfDuplicates(ctx context.Context, kase record.Case, b *procedure.Brief) error {
+func (s *Service) warnOfDuplicates(ctx context.Context, kase record.Case, b *hook.Brief) error {
 	franchise, err := s.loadFranchise(ctx, kase)
 	if err != nil {
 		return err
@@ -82,7 +83,7 @@ func (s *Service) warnOfDuplicates(ctx context.Context, kase record.Case, b *pro
 }
 
 // addRollObjections adds how many objections to the roll there are, and how many are open or upheld. It names nobody.
-func (s *Service) addRollObjections(ctx context.Context, number string, b *procedure.Brief) error {
+func (s *Service) addRollObjections(ctx context.Context, number string, b *hook.Brief) error {
 	all, err := s.Electorates.RollObjections(ctx, number)
 	if err != nil {
 		return err

@@ -16,6 +16,7 @@ import (
 	"gongzhi/internal/elections"
 	"gongzhi/internal/platform/each"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 )
@@ -111,7 +112,7 @@ func (s *Service) datePostDuty(ctx context.Context, cases []record.Case) (since 
 		}
 		for _, t := range desk.Tasks {
 			if t.Stage == elections.AppointmentStage && t.Unfinished() && t.Due != nil {
-				return t.OpenedAt, calendar.DateOf(procedure.LastMoment(*t.Due)), nil
+				return t.OpenedAt, calendar.DateOf(voting.LastMoment(*t.Due)), nil
 			}
 			moments = append(moments, t.OpenedAt)
 		}

@@ -11,6 +11,7 @@ import (
 	"gongzhi/internal/elections/election"
 	"gongzhi/internal/elections/electionstest"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/server/servertest"
 )
 
@@ -22,7 +23,7 @@ func electWithOffices(
 		t,
 		map[procedure.Kind]elections.Hooks{"election-programme": {Offices: offices}},
 	)
-	w.App.Cases.Intakes[elections.Complaint] = procedure.Intake{}
+	w.App.Cases.Intakes[elections.Complaint] = hook.Intake{}
 	return w
 }
 

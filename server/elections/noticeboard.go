@@ -18,6 +18,7 @@ import (
 	"gongzhi/internal/platform/urlpath"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/blocks"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/record"
 	"gongzhi/rules/identity"
 	"gongzhi/server/htmlpage"
@@ -149,7 +150,7 @@ func (s *Service) writeNoticeBoard(g *gin.Context) error {
 }
 
 // markNotices implements cases.Extension.MarkNotices: it marks what rulings have voided or corrected.
-func (s *Service) markNotices(ctx context.Context, number string, b *procedure.NoticeBoard) error {
+func (s *Service) markNotices(ctx context.Context, number string, b *hook.NoticeBoard) error {
 	if b.Has(elections.NoticeAnnulled, elections.NoticeReseated, elections.NoticePostponed) &&
 		slices.Contains(elections.RulingKinds(), b.Pinned.Kind) {
 		all, err := s.Terms.Rulings(ctx)

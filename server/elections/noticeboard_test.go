@@ -6,14 +6,14 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/blocks"
+	"gongzhi/internal/procedure/wording"
 	"gongzhi/internal/record"
 )
 
 func TestBoardLinksACorrectionAndShowsNoneOfItsLocalNames(t *testing.T) {
 	t.Parallel()
-	differences := blocks.Join(blocks.Text("现更正如下。"), procedure.ListDifferences("候选人：王小芬", "候选人：王小芳"))
+	differences := blocks.Join(blocks.Text("现更正如下。"), wording.ListDifferences("候选人：王小芬", "候选人：王小芳"))
 	board := func(local bool) []boardNotice {
 		notices := []record.Notice{
 			{ID: "N.n3", Local: local, Successors: []record.NoticeSuccessor{{ID: "N.n9"}}},

@@ -8,6 +8,7 @@ import (
 	"gongzhi/internal/elections"
 	"gongzhi/internal/elections/count"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 )
@@ -107,7 +108,7 @@ func (s *Service) listUnseatedDirectors(
 // warnOfOutgoingDirector warns on a task of the new committee if it was opened for the director's post, and that has
 // not followed the result.
 func (s *Service) warnOfOutgoingDirector(
-	ctx context.Context, kase record.Case, stage string, b *procedure.Brief,
+	ctx context.Context, kase record.Case, stage string, b *hook.Brief,
 ) error {
 	desk, err := s.Reader.CaseDesk(ctx, access.Everything, kase.Number)
 	isDirectors := func(t record.Task) bool {

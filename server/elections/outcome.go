@@ -9,7 +9,7 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/elections"
 	"gongzhi/internal/elections/count"
-	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/schedule"
 	"gongzhi/rules"
 )
 
@@ -211,7 +211,7 @@ func (a confirmedResults) markMilestones(line []cases.DayMark, today calendar.Da
 			m.State, m.Risk = daySkipped, ""
 		case second && last == outcomeDecided:
 			held := further[len(further)-1].Day
-			step := procedure.DayStep{Key: m.Key, Title: m.Title, Day: held, Chosen: true, Basis: m.Basis}
+			step := schedule.DayStep{Key: m.Key, Title: m.Title, Day: held, Chosen: true, Basis: m.Basis}
 			*m = cases.DayMark{DayStep: step, State: "done"}
 		case second && valid:
 			m.State, m.Stage = pendingState(m.Day, today), vote.Stage // it belongs to the voting now

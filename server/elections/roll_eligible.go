@@ -8,6 +8,7 @@ import (
 	"gongzhi/internal/elections/count"
 	"gongzhi/internal/elections/electorate"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 	"gongzhi/rules"
@@ -67,7 +68,7 @@ func (s *Service) findAdmitted(ctx context.Context, f rollAccess, in CorrectionI
 }
 
 // warnOfEligible says how many people could be added to the roll, and links to it. It names nobody.
-func (s *Service) warnOfEligible(ctx context.Context, kase record.Case, b *procedure.Brief) error {
+func (s *Service) warnOfEligible(ctx context.Context, kase record.Case, b *hook.Brief) error {
 	franchise, err := s.loadFranchise(ctx, kase)
 	if err != nil {
 		return err

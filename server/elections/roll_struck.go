@@ -11,6 +11,7 @@ import (
 	"gongzhi/internal/elections/electorate"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 	"gongzhi/rules"
@@ -237,7 +238,7 @@ func (s *Service) restoreObjector(ctx context.Context, f rollAccess, id string) 
 }
 
 // warnOfObjections warns of objections to a roll that are unanswered, or upheld without effect. It names nobody.
-func (s *Service) warnOfObjections(ctx context.Context, number string, b *procedure.Brief) error {
+func (s *Service) warnOfObjections(ctx context.Context, number string, b *hook.Brief) error {
 	objections, err := s.Electorates.RollObjections(ctx, number)
 	if err != nil || len(objections) == 0 {
 		return err
@@ -311,7 +312,7 @@ func (s *Service) warnOfDroppedNominees(
 }
 
 // addStruckToBrief adds who was struck off an imported roll, for a user who may see its voters.
-func (s *Service) addStruckToBrief(ctx context.Context, kase record.Case, b *procedure.Brief) error {
+func (s *Service) addStruckToBrief(ctx context.Context, kase record.Case, b *hook.Brief) error {
 	f, err := s.loadRollAccess(ctx, kase.Number)
 	// the case has no roll, or the user may not see it
 	if procedure.AsError(err) != nil || (err == nil && !f.may.People) {
@@ -326,10 +327,10 @@ func (s *Service) addStruckToBrief(ctx context.Context, kase record.Case, b *pro
 		return err
 	}
 
-	table := procedure.BriefTable{
+	table := hook.BriefTable{
 		Title:  fmt.Sprintf("选民名单公布后除名 %d 人", len(v.Struck)),
 		Folded: true,
-		Columns: []procedure.BriefColumn{
+		Columns: []hook.BriefColumn{
 			{Title: "编号"},
 			{Title: "姓名", Main: true},
 			{Title: "原因"},

@@ -8,12 +8,13 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/schedule"
 )
 
 func TestProgressSheet_AClosedElectionMovesNoCellOfAnOpenOne(t *testing.T) {
 	t.Parallel()
 	mark := func(title string, day int, state string) cases.DayMark {
-		step := procedure.DayStep{Key: title, Title: title, Day: calendar.Date{Year: 2026, Month: 11, Day: day}}
+		step := schedule.DayStep{Key: title, Title: title, Day: calendar.Date{Year: 2026, Month: 11, Day: day}}
 		return cases.DayMark{DayStep: step, State: state}
 	}
 	row := func(number string, state procedure.CaseState, marks ...cases.DayMark) progressRow {

@@ -15,6 +15,7 @@ import (
 	"gongzhi/internal/ops"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/blocks"
+	"gongzhi/internal/procedure/wording"
 	"gongzhi/internal/record"
 	"gongzhi/server/opsapi"
 	"gongzhi/server/servertest"
@@ -337,7 +338,7 @@ func TestRemedy_Outcomes(t *testing.T) {
 			sweep: func(w *servertest.World, i *ops.Incident) error {
 				i.State = ops.Resolved
 				w.Finds(ops.Retrying, ops.Finding{
-					Sentence: procedure.Sentence{Text: "「写入记录」第 3 次重试仍失败：磁盘已满"},
+					Sentence: wording.Sentence{Text: "「写入记录」第 3 次重试仍失败：磁盘已满"},
 					Cases:    []ops.Affected{{Number: "XW-ZR-2026-014"}},
 				})
 				return nil

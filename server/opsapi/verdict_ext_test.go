@@ -12,7 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/ops"
-	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/wording"
 	"gongzhi/server/module"
 	"gongzhi/server/opsapi"
 	"gongzhi/server/servertest"
@@ -75,7 +75,7 @@ func setIncidents(w *servertest.World, kind ops.Kind, found ...ops.Finding) {
 func TestEachKindDegradesHealthAsRegisteredUntilItIsResolved(t *testing.T) {
 	t.Parallel()
 	w, verdict := newWellWorld(t)
-	finding := ops.Finding{Cause: "one", Since: w.Now.Add(-time.Hour), Sentence: procedure.Sentence{Text: "坏了。"}}
+	finding := ops.Finding{Cause: "one", Since: w.Now.Add(-time.Hour), Sentence: wording.Sentence{Text: "坏了。"}}
 
 	for _, kind := range ops.Kinds() {
 		setIncidents(w, kind, finding)

@@ -9,6 +9,8 @@ import (
 	"gongzhi/internal/polls"
 	"gongzhi/internal/polls/ballot"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/internal/record"
 	"gongzhi/rules"
 )
@@ -16,7 +18,7 @@ import (
 // completeBrief adds to a task's brief, the summary that its holder reads before deciding. It adds the result of the
 // vote, once it is counted, the objections that the stage decides on, and a link to the page on which the stage's work
 // is done. For the printed approval form, stage is empty and the public result is used.
-func (h *Handlers) completeBrief(ctx context.Context, kase record.Case, stage string, b *procedure.Brief) error {
+func (h *Handlers) completeBrief(ctx context.Context, kase record.Case, stage string, b *hook.Brief) error {
 	if isAboutWorks(stage) {
 		return nil
 	}
@@ -62,7 +64,7 @@ func (h *Handlers) completeBrief(ctx context.Context, kase record.Case, stage st
 	switch {
 	case slices.Contains([]string{"roll", polls.RollObjectionsStage}, stage):
 		b.AddLink("清册和异议", "%s?tab=roll", board)
-	case slices.Contains([]string{procedure.SecondEntryStage, "count", witnessStage}, stage):
+	case slices.Contains([]string{voting.SecondEntryStage, "count", witnessStage}, stage):
 		b.AddLink("已录入表决票", "%s?tab=ballots", board)
 	case stage == "certify":
 		b.AddLink("录入认证结果", "%s", board)
@@ -83,7 +85,7 @@ func isAboutWorks(stage string) bool {
 
 // addObjections adds the objections that a stage decides on, as its holder may read them. The unanswered ones come
 // first. A ruling gets only those that were upheld.
-func (h *Handlers) addObjections(ctx context.Context, m loadedPoll, stage string, b *procedure.Brief) error {
+func (h *Handlers) addObjections(ctx context.Context, m loadedPoll, stage string, b *hook.Brief) error {
 	about := map[string]string{
 		polls.RollObjectionsStage: "roll",
 		polls.SettleStage:         "result",
@@ -97,16 +99,16 @@ func (h *Handlers) addObjections(ctx context.Context, m loadedPoll, stage string
 		return err
 	}
 
-	var open, answered []procedure.BriefRow
+	var open, answered []hook.BriefRow
 	for _, o := range objections {
 		switch {
 		case o.Upheld:
-			answered = append(answered, procedure.BriefRow{Cells: []string{o.Text, "异议成立：" + o.Answer}})
+			answered = append(answered, hook.BriefRow{Cells: []string{o.Text, "异议成立：" + o.Answer}})
 		case stage == polls.RulingStage:
 		case o.Answered == nil:
-			open = append(open, procedure.BriefRow{Cells: []string{o.Text, "未答复"}})
+			open = append(open, hook.BriefRow{Cells: []string{o.Text, "未答复"}})
 		default:
-			answered = append(answered, procedure.BriefRow{Cells: []string{o.Text, "异议不成立：" + o.Answer}})
+			answered = append(answered, hook.BriefRow{Cells: []string{o.Text, "异议不成立：" + o.Answer}})
 		}
 	}
 
@@ -116,19 +118,19 @@ func (h *Handlers) addObjections(ctx context.Context, m loadedPoll, stage string
 	if stage == polls.RulingStage {
 		title = fmt.Sprintf("成立的异议 %d 件", len(rows))
 	}
-	b.AddTable(procedure.BriefTable{
+	b.AddTable(hook.BriefTable{
 		Title:   title,
 		Folded:  len(rows) > mostUnfolded,
-		Columns: []procedure.BriefColumn{{Title: "异议内容"}, {Title: "答复"}},
+		Columns: []hook.BriefColumn{{Title: "异议内容"}, {Title: "答复"}},
 		Rows:    rows,
 	})
 	return nil
 }
 
 // addResult adds the fraction of each threshold that decides a vote, and the parts of the roll.
-func addResult(b *procedure.Brief, r ballot.Result) {
+func addResult(b *hook.Brief, r ballot.Result) {
 	counting := r.Totals.Counting
-	tests := procedure.NewTestTable()
+	tests := hook.NewTestTable()
 	for _, t := range r.Verdict.Tests {
 		least := t.Needed(counting) + "（" + t.Ratio.String() + "）"
 		switch {
@@ -140,7 +142,7 @@ func addResult(b *procedure.Brief, r ballot.Result) {
 		default:
 			// Left is the amount reached, and Right is the total. A threshold that cannot be reached, as with a total
 			// of zero, is a huge number. The bar gets one more than the total instead, which is still out of reach.
-			tests.AddTest(procedure.BriefBar{
+			tests.AddTest(hook.BriefBar{
 				Value: t.Left,
 				Need:  min(t.Ratio.Least(t.Right), t.Right+1),
 				Total: t.Right,
@@ -149,15 +151,15 @@ func addResult(b *procedure.Brief, r ballot.Result) {
 	}
 
 	b.AddTable(tests)
-	choices := procedure.BriefTable{
-		Columns: []procedure.BriefColumn{
+	choices := hook.BriefTable{
+		Columns: []hook.BriefColumn{
 			{Title: "意见", Main: true},
 			{Title: measureTitle(counting, rules.Heads), Numeric: true},
 		},
 	}
 
 	if r.Totals.All.Area > 0 && !r.AreasWithheld {
-		choices.Columns = append(choices.Columns, procedure.BriefColumn{Title: "面积（平方米）", Numeric: true})
+		choices.Columns = append(choices.Columns, hook.BriefColumn{Title: "面积（平方米）", Numeric: true})
 	}
 	add := func(choice string, w rules.Weight) {
 		choices.AddRow([]string{choice, rules.Thousands(w.Heads), formatArea(w.Area)}[:len(choices.Columns)]...)

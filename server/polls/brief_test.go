@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/polls/ballot"
-	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/slicex"
 	"gongzhi/rules"
 )
@@ -16,9 +16,9 @@ func TestTheResultOfABriefAddsUpToTheRoll(t *testing.T) {
 	homes := func(n int64) rules.Weight { return rules.Weight{Heads: n, Area: n * 80_00} }
 	totals := rules.Totals{All: homes(48), Yes: homes(37), No: homes(2), Abstain: homes(2)}
 	readRows := func(r ballot.Result) [][]string {
-		var b procedure.Brief
+		var b hook.Brief
 		addResult(&b, r)
-		return slicex.Map(b.Tables[len(b.Tables)-1].Rows, func(row procedure.BriefRow) []string { return row.Cells })
+		return slicex.Map(b.Tables[len(b.Tables)-1].Rows, func(row hook.BriefRow) []string { return row.Cells })
 	}
 
 	poll := ballot.Poll{Result: &ballot.Result{Totals: totals}}

@@ -10,6 +10,8 @@ import (
 	"gongzhi/internal/polls/consent"
 	"gongzhi/internal/polls/pollstest"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
+	"gongzhi/internal/procedure/wording"
 	"gongzhi/server/polls"
 	"gongzhi/server/servertest"
 )
@@ -59,7 +61,7 @@ func TestAnOperatorsCopyHasTheCorrectionsOfItsOriginal(t *testing.T) {
 	notice.Notice, notice.Text = number+".n1", "原文"
 	w.Record(number, procedure.NoticePosted, notice)
 	text := read(".n1").Text // with what the notice encloses
-	correction := procedure.CorrectionNotice(notice)
+	correction := wording.CorrectionNotice(notice)
 	correction.Notice = number + ".n3"
 	postCopy(".n2", text)
 	w.RecordCommand(servertest.NewCommand("director", number), procedure.NoticePosted, correction)
@@ -69,6 +71,6 @@ func TestAnOperatorsCopyHasTheCorrectionsOfItsOriginal(t *testing.T) {
 	for id, want := range map[string][]string{".n2": {correction.Notice}, ".n4": {correction.Notice}, ".n5": nil} {
 		n := read(id)
 		require.Equal(t, want, n.CorrectedBy, id)
-		require.Equal(t, want != nil, n.State == procedure.NoticeAmended, id)
+		require.Equal(t, want != nil, n.State == hook.NoticeAmended, id)
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"gongzhi/internal/polls"
 	"gongzhi/internal/polls/ballot"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 )
@@ -30,7 +31,7 @@ func (h *Handlers) listClerkDuties(ctx context.Context, kase record.Case, p ball
 	}
 
 	// listEntryDuties asks for second entries, and only those who may make them.
-	tasks = slices.DeleteFunc(tasks, func(t record.Task) bool { return t.Stage == procedure.SecondEntryStage })
+	tasks = slices.DeleteFunc(tasks, func(t record.Task) bool { return t.Stage == voting.SecondEntryStage })
 	holders := holdersOf(p, clerks)
 	duties := slicex.Map(tasks, func(t record.Task) awaited.Duty { return newTaskDuty(kase, p, t, holders) })
 

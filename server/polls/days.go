@@ -7,6 +7,7 @@ import (
 	"gongzhi/internal/polls"
 	"gongzhi/internal/polls/ballot"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/internal/record"
 	"gongzhi/server/rest"
 )
@@ -74,7 +75,7 @@ func (h *Handlers) previewVotingDays(ctx context.Context, kind procedure.Kind, p
 // loadSchedule returns the periods of a vote and the current calendar. cal is nil if the case has no schedule.
 func (h *Handlers) loadSchedule(
 	ctx context.Context, kind procedure.Kind, number string,
-) (s procedure.Schedule, cal *calendar.Calendar, _ error) {
+) (s voting.Schedule, cal *calendar.Calendar, _ error) {
 	schedule := h.Hooks[kind].Schedule
 	if schedule == nil {
 		return s, nil, nil
@@ -107,7 +108,7 @@ func (h *Handlers) ChooseDays(ctx context.Context, in *rest.CaseBody[DaysInput])
 		return nil, err
 	}
 
-	days := procedure.VotingDays(in.Body)
+	days := voting.VotingDays(in.Body)
 	switch {
 	case now == nil:
 		return nil, procedure.Errorf(procedure.Conflict, ballot.CodeTerms,

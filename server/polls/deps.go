@@ -15,6 +15,7 @@ import (
 	"gongzhi/internal/polls"
 	"gongzhi/internal/polls/ballot"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/internal/record"
 	"gongzhi/internal/roll"
 	"gongzhi/internal/spreadsheet"
@@ -98,7 +99,7 @@ type Store interface {
 	StatePaper(
 		ctx context.Context, number string, ballots int64, by procedure.Actor, clock func(time.Time) time.Time,
 	) error
-	ChooseDays(ctx context.Context, number string, days procedure.VotingDays) error
+	ChooseDays(ctx context.Context, number string, days voting.VotingDays) error
 	NameCanvassers(ctx context.Context, number string, people []ballot.Canvasser) error
 	NameEnterers(ctx context.Context, number string, people []ballot.Canvasser) error
 	MarkSigned(ctx context.Context, number, voter string, clock func(time.Time) time.Time) error

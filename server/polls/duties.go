@@ -16,6 +16,7 @@ import (
 	"gongzhi/internal/polls"
 	"gongzhi/internal/polls/ballot"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 )
@@ -65,7 +66,7 @@ func (h *Handlers) listDuties(ctx context.Context, f awaited.DutyFilter) ([]awai
 
 // listCaseDuties returns the duties without which the residents of a case's poll cannot vote.
 func (h *Handlers) listCaseDuties(ctx context.Context, kase record.Case) ([]awaited.Duty, error) {
-	if of, _ := h.Cases.Procedure(kase.Kind); of.Board != procedure.Polls || !kase.State.Open() {
+	if of, _ := h.Cases.Procedure(kase.Kind); of.Board != voting.Polls || !kase.State.Open() {
 		return nil, nil
 	}
 
@@ -142,7 +143,7 @@ func (h *Handlers) listLetterDuties(ctx context.Context, kase record.Case, p bal
 		Holders:     append(holdersOf(p, clerks), printer),
 		Since:       since,
 		HasGraceDay: true,
-		Day:         calendar.DateOf(procedure.LastMoment(*p.Opens)),
+		Day:         calendar.DateOf(voting.LastMoment(*p.Opens)),
 		HasDeadline: true,
 		RemindOn:    first.AddDays(-urgentDays),
 	}}, nil
@@ -244,7 +245,7 @@ func (h *Handlers) listEntryDuties(
 	}
 
 	tasks = slicex.Filter(tasks, func(t record.Task) bool {
-		return t.Stage == procedure.SecondEntryStage && t.Unfinished()
+		return t.Stage == voting.SecondEntryStage && t.Unfinished()
 	})
 	if err := h.Cases.Lists.FillExpected(ctx, tasks); err != nil {
 		return nil, err
@@ -285,7 +286,7 @@ func (h *Handlers) listEntryDuties(
 // day after the first entry. If the task for second entries is expected earlier, it returns the task's day, so that the
 // reminders of the duty and of the task fall in the same week.
 func chooseEntryDay(p ballot.Poll, first time.Time, tasks []record.Task) calendar.Date {
-	day := calendar.DateOf(procedure.LastMoment(*p.Closes))
+	day := calendar.DateOf(voting.LastMoment(*p.Closes))
 	if next := calendar.DateOf(first).AddDays(1); next.After(day) {
 		day = next
 	}
@@ -324,7 +325,7 @@ func (h *Handlers) listCertificateDuties(ctx context.Context, kase record.Case, 
 	}
 
 	if task.Due != nil {
-		d.Day = calendar.DateOf(procedure.LastMoment(*task.Due))
+		d.Day = calendar.DateOf(voting.LastMoment(*task.Due))
 	}
 
 	of, _ := h.Cases.Procedure(kase.Kind)

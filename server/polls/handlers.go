@@ -8,6 +8,7 @@ import (
 	"gongzhi/internal/cases/awaited"
 	"gongzhi/internal/polls/ballot"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/internal/record"
 	"gongzhi/server/module"
 	"gongzhi/server/rest"
@@ -37,7 +38,7 @@ func (h *Handlers) Module() module.Module {
 		Pages:     []rest.Page{rest.PublicPages(h.Proxies, h.Page, nil)},
 		Schemas:   rest.Schemas{Aliases: []rest.Alias{rest.EnumOf[ballot.PollState]()}},
 		Cases: &cases.Extension{
-			Serves:             func(p procedure.Procedure) bool { return p.Board == procedure.Polls },
+			Serves:             func(p procedure.Procedure) bool { return p.Board == voting.Polls },
 			Blockers:           h.findBlockers,
 			MayReadBallotFiles: h.CheckBallotFileAccess,
 			Publications:       h.listPublications,
@@ -49,7 +50,7 @@ func (h *Handlers) Module() module.Module {
 		},
 		Topic: record.Topic{Title: "表决"},
 		Menu: func(role procedure.Role) []string {
-			return module.MenuEntry("votes", h.Access.FollowsBoard(role, procedure.Polls))
+			return module.MenuEntry("votes", h.Access.FollowsBoard(role, voting.Polls))
 		},
 		Checks: []module.Check{
 			module.NewCheck("投票记录状态", func(ctx context.Context) ([]string, error) {

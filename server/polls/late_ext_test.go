@@ -16,6 +16,7 @@ import (
 	"gongzhi/internal/polls/consent"
 	"gongzhi/internal/polls/pollstest"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/internal/record"
 	"gongzhi/rules"
 	"gongzhi/server/polls"
@@ -310,7 +311,7 @@ func TestOrganiserChoosesTheDays(t *testing.T) {
 	require.Equal(t, 204, choose(first, last))
 	require.Contains(t, board(w, "director").Paper.Text, first.Long()+" 00:00 至 "+last.Long()+" 24:00")
 
-	schedule := procedure.Schedule{
+	schedule := voting.Schedule{
 		Notice: calendar.Period{N: 15, Unit: calendar.Day},
 		Voting: calendar.Period{N: 30, Unit: calendar.Day},
 	}

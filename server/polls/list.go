@@ -10,6 +10,8 @@ import (
 	"gongzhi/internal/cases/damage"
 	"gongzhi/internal/polls/ballot"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
+	"gongzhi/internal/procedure/wording"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 	"gongzhi/server/rest"
@@ -57,7 +59,7 @@ type PollNext struct {
 	Day   string              `json:"day,omitempty" doc:"the last day of the awaited step, as YYYY-MM-DD"`
 	Card  string              `json:"card,omitempty" enum:"yellow,red"`
 	State procedure.CaseState `json:"state"`
-	Left  *procedure.TimeLeft `json:"left,omitempty"`
+	Left  *wording.TimeLeft   `json:"left,omitempty"`
 }
 
 // List lists the votes of the cases that the session sees.
@@ -69,7 +71,7 @@ func (h *Handlers) List(ctx context.Context, in *pollsInput) (*rest.Reply[partia
 // describeView says whether the session sees only some of the votes of a unit, or without one, of its own area.
 func (h *Handlers) describeView(ctx context.Context, unit string) partial.View {
 	kinds := slicex.FilterMap(h.Cases.Catalog(), func(p procedure.Procedure) (procedure.Kind, bool) {
-		return p.Kind, p.Board == procedure.Polls
+		return p.Kind, p.Board == voting.Polls
 	})
 	return partial.Describe(ctx, "表决", unit, partial.SightOf(ctx, kinds))
 }
@@ -147,7 +149,7 @@ func (h *Handlers) buildPollRow(ctx context.Context, l ballot.Listed) (PollRow, 
 		row.Next = PollNext{
 			Title: "投票",
 			Who:   p.Options.Counting.Label(),
-			Day:   calendar.DateOf(procedure.LastMoment(*p.Closes)).String(),
+			Day:   calendar.DateOf(voting.LastMoment(*p.Closes)).String(),
 			State: l.Case.State,
 			Left:  windowLeft(p, h.Clock.Now()),
 		}

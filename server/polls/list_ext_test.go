@@ -14,6 +14,7 @@ import (
 	"gongzhi/internal/polls/consent"
 	"gongzhi/internal/polls/pollstest"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/wording"
 	"gongzhi/internal/record"
 	"gongzhi/server/polls"
 	"gongzhi/server/servertest"
@@ -48,7 +49,7 @@ func TestListOfVotes(t *testing.T) {
 		Who:   "业主",
 		Day:   "2026-09-22",
 		State: procedure.Running,
-		Left:  &procedure.TimeLeft{Text: "剩余 1 日", Tone: procedure.ToneYellow},
+		Left:  &wording.TimeLeft{Text: "剩余 1 日", Tone: wording.ToneYellow},
 	}, row.Next)
 	require.Equal(t, row.Next.Left, board(w, "director").Left, "the board has the same figure")
 	require.Equal(t, "open", row.Prospects.Chance)

@@ -9,7 +9,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/polls/ballot"
-	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 	"gongzhi/internal/spreadsheet"
@@ -52,7 +52,7 @@ func (h *Handlers) ListXLSX(ctx context.Context, in *pollsExportInput) (*rest.St
 	for _, p := range rows {
 		var first, last string
 		if p.Opens != nil && p.Closes != nil {
-			first, last = calendar.DateOf(*p.Opens).String(), calendar.DateOf(procedure.LastMoment(*p.Closes)).String()
+			first, last = calendar.DateOf(*p.Opens).String(), calendar.DateOf(voting.LastMoment(*p.Closes)).String()
 		}
 
 		row := []any{

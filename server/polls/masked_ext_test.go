@@ -12,6 +12,7 @@ import (
 	"gongzhi/internal/polls/consent"
 	"gongzhi/internal/polls/pollstest"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/server/servertest"
 	"gongzhi/verify"
 )
@@ -63,7 +64,7 @@ func TestThePreviewHasNoIdentityNumber(t *testing.T) {
 	w := pollstest.Preparing(t)
 	hooks := w.API.Hooks[consent.Kind]
 	hooks.Paper = func(
-		procedure.Filing, string, procedure.NoticeInputs, string,
+		procedure.Filing, string, hook.NoticeInputs, string,
 	) (*procedure.Posted, procedure.Answer, error) {
 		return &procedure.Posted{Title: wholeCard, Text: wholeCard, Signed: wholeCard}, procedure.Submit, nil
 	}

@@ -10,6 +10,8 @@ import (
 	"gongzhi/internal/polls/ballot"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/blocks"
+	"gongzhi/internal/procedure/hook"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/internal/record"
 )
 
@@ -43,7 +45,7 @@ func (h *Handlers) previewNotice(
 		return nil, err
 	}
 
-	on := procedure.NoticeInputs{Now: h.Clock.Now(), Frozen: published.Frozen}
+	on := hook.NoticeInputs{Now: h.Clock.Now(), Frozen: published.Frozen}
 	if on.Calendar, err = h.Reader.Calendar(ctx, ""); err != nil {
 		return nil, err
 	}
@@ -95,12 +97,12 @@ func (h *Handlers) daysForNotice(
 	ctx context.Context,
 	kind procedure.Kind,
 	p ballot.Poll,
-) (procedure.VotingDays, error) {
+) (voting.VotingDays, error) {
 	days, err := h.previewVotingDays(ctx, kind, p)
 	if err != nil || days == nil {
-		return procedure.VotingDays{}, err
+		return voting.VotingDays{}, err
 	}
-	return procedure.VotingDays{First: days.First, Last: days.Last}, nil
+	return voting.VotingDays{First: days.First, Last: days.Last}, nil
 }
 
 // withVotingWindow returns p with Opens and Closes computed, if its notice was published before notices named the
@@ -123,12 +125,12 @@ func (h *Handlers) withVotingWindow(ctx context.Context, kind procedure.Kind, p 
 		return p, err
 	}
 	opens := deadlines[i].Deadline.Due
-	voting, err := cal.Deadline(opens, calendar.Within(schedule.Voting), nil)
+	window, err := cal.Deadline(opens, calendar.Within(schedule.Voting), nil)
 	if err != nil {
 		return p, err
 	}
 
-	p.Opens, p.Closes = &opens, &voting.Due
+	p.Opens, p.Closes = &opens, &window.Due
 	return p, nil
 }
 

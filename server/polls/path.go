@@ -10,7 +10,7 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/polls"
 	"gongzhi/internal/polls/ballot"
-	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/internal/record"
 )
 
@@ -58,7 +58,7 @@ func buildTimeline(poll ballot.Poll, deadlines []record.Deadline, imported *time
 	vote := PathStep{Key: "vote", Title: "表决"}
 	if poll.Opens != nil && poll.Closes != nil {
 		vote.From = calendar.DateOf(*poll.Opens).String()
-		vote.Until = calendar.DateOf(procedure.LastMoment(*poll.Closes)).String()
+		vote.Until = calendar.DateOf(voting.LastMoment(*poll.Closes)).String()
 	}
 
 	result := PathStep{Key: "result", Title: "结果"}

@@ -11,6 +11,7 @@ import (
 	"gongzhi/internal/polls/consent"
 	"gongzhi/internal/polls/pollstest"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/server/polls"
 	"gongzhi/server/servertest"
 )
@@ -79,7 +80,7 @@ func TestNothingIsPrintedWithoutDates(t *testing.T) {
 	letters := servertest.Read[polls.Letters](t,
 		w.As("director").Do(http.MethodPost, "/polls/"+servertest.PollNumber+"/letters", `{}`))
 	require.True(t, letters.Poll.Opens.Equal(d.Due))
-	require.Equal(t, "2026-11-09", calendar.DateOf(procedure.LastMoment(*letters.Poll.Closes)).String())
+	require.Equal(t, "2026-11-09", calendar.DateOf(voting.LastMoment(*letters.Poll.Closes)).String())
 	printed := servertest.Read[polls.PrintSheets](t, w.As("director").Do(http.MethodGet, sheets, nil))
 	require.Len(t, printed.Items, 12)
 	require.True(t, printed.Poll.Opens.Equal(d.Due))

@@ -6,6 +6,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/polls/ballot"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
 )
 
 // describePostponement explains to voters that an announced vote cannot begin while its roll is not frozen or must be
@@ -49,7 +50,7 @@ func (h *Handlers) needsNewDisplay(ctx context.Context, p ballot.Poll) (bool, er
 		return false, err
 	}
 
-	err = ballot.CheckPrecondition(ctx, h.Store, p.Number, procedure.OnShownRoll, shown)
+	err = ballot.CheckPrecondition(ctx, h.Store, p.Number, voting.OnShownRoll, shown)
 	if refusal := procedure.AsError(err); refusal != nil {
 		return refusal.Code == ballot.CodeShown, nil
 	}

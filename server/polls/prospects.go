@@ -8,7 +8,8 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/polls"
 	"gongzhi/internal/polls/ballot"
-	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
+	"gongzhi/internal/procedure/wording"
 	"gongzhi/rules"
 )
 
@@ -78,7 +79,7 @@ func (h *Handlers) assessProspects(ctx context.Context, v pollStanding) (Prospec
 	if err != nil {
 		return o, err
 	}
-	d, err := procedure.ExtendedDeadline(cal, *p.Closes, p.Extension)
+	d, err := voting.ExtendedDeadline(cal, *p.Closes, p.Extension)
 	if err != nil {
 		return o, err
 	}
@@ -133,14 +134,14 @@ func prospectsWhenDecided(o Prospects, f rules.Forecast, end string) Prospects {
 }
 
 // windowLeft returns the time until an open vote closes, or nil if it is not open.
-func windowLeft(p ballot.Poll, now time.Time) *procedure.TimeLeft {
+func windowLeft(p ballot.Poll, now time.Time) *wording.TimeLeft {
 	if p.State != ballot.Open || p.Closes == nil {
 		return nil
 	}
-	return procedure.DaysLeft(*p.Closes, now)
+	return wording.DaysLeft(*p.Closes, now)
 }
 
 // formatLastDay formats the day at whose end a period closes.
 func formatLastDay(closes time.Time) string {
-	return calendar.DateOf(procedure.LastMoment(closes)).Long()
+	return calendar.DateOf(voting.LastMoment(closes)).Long()
 }

@@ -10,7 +10,8 @@ import (
 	"gongzhi/internal/cases/awaited"
 	"gongzhi/internal/polls"
 	"gongzhi/internal/polls/ballot"
-	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/internal/record"
 	"gongzhi/rules"
 	"gongzhi/server/rest"
@@ -104,7 +105,7 @@ func (h *Handlers) findLastWorkingDay(ctx context.Context, p ballot.Poll) (time.
 		return time.Time{}, err
 	}
 
-	day := calendar.DateOf(procedure.LastMoment(*p.Closes))
+	day := calendar.DateOf(voting.LastMoment(*p.Closes))
 	for !cal.IsWorkday(day) && day.Start().After(*p.Opens) {
 		day = day.AddDays(-1)
 	}
@@ -144,14 +145,14 @@ func (h *Handlers) listReceivedPaperDuties(
 		Page:       entryPage(p.Number),
 		Holders:    append(holdersOf(p, clerks), organiserOf(kase)),
 		Since:      asked.since,
-		Day:        calendar.DateOf(procedure.LastMoment(*p.Closes)),
+		Day:        calendar.DateOf(voting.LastMoment(*p.Closes)),
 		Unreported: true, // it ends with its day
 	}}, nil
 }
 
 // addReceivedPaper shows those who count, witness or rule the stated number beside what was entered later. It warns
 // them if uncounted ballots decided against an extension that the count would have needed.
-func (h *Handlers) addReceivedPaper(ctx context.Context, p ballot.Poll, stage string, b *procedure.Brief) error {
+func (h *Handlers) addReceivedPaper(ctx context.Context, p ballot.Poll, stage string, b *hook.Brief) error {
 	if !slices.Contains([]string{"count", witnessStage, polls.SettleStage, polls.RulingStage}, stage) {
 		return nil
 	}

@@ -7,13 +7,14 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/polls"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 )
 
 // If an objection to a vote's result is upheld, the street (the subdistrict office) must rule on whether the result
 // stands or is void. This file supports the task in which it does so.
 
 // warnOfPublishedGround tells whoever rules on an upheld objection that the reason becomes part of a public notice.
-func warnOfPublishedGround(b *procedure.Brief) {
+func warnOfPublishedGround(b *hook.Brief) {
 	b.Findings.Warn("poll.ground", "",
 		"您填写的意见将作为理由，按原文载入公告。请勿填写姓名、房号、票号和个人表决意见，也请勿抄录异议内容。")
 }

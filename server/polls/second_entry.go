@@ -8,6 +8,7 @@ import (
 	"gongzhi/internal/polls"
 	"gongzhi/internal/polls/ballot"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/internal/record"
 )
 
@@ -52,7 +53,7 @@ func (h *Handlers) signalSecondEntryTask(ctx context.Context, kase record.Case, 
 
 	var last record.Task
 	for _, t := range tasks {
-		if t.Stage == procedure.SecondEntryStage && t.Parent == "" {
+		if t.Stage == voting.SecondEntryStage && t.Parent == "" {
 			last = t
 		}
 	}

@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/polls/ballot"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 	"gongzhi/server/rest"
@@ -156,7 +157,7 @@ func (h *Handlers) findAsker(ctx context.Context, m loadedPoll) (procedure.Actor
 }
 
 // warnOfSpotCheck tells the witness of the drawn voters whom he has not tried to ask, and of those who denied.
-func warnOfSpotCheck(p ballot.Poll, stage string, b *procedure.Brief) {
+func warnOfSpotCheck(p ballot.Poll, stage string, b *hook.Brief) {
 	if stage != witnessStage || p.SpotCheck == nil {
 		return
 	}
@@ -173,7 +174,7 @@ func warnOfSpotCheck(p ballot.Poll, stage string, b *procedure.Brief) {
 }
 
 // addSample tells the street how many web voters were drawn and asked, so that it can weigh their denials.
-func addSample(p ballot.Poll, b *procedure.Brief) {
+func addSample(p ballot.Poll, b *hook.Brief) {
 	if p.SpotCheck == nil || len(p.SpotCheck.Calls) == 0 {
 		return
 	}
@@ -187,7 +188,7 @@ func addSample(p ballot.Poll, b *procedure.Brief) {
 }
 
 // addPrinters tells the street who has held the voting codes, if a voter denies a ballot that was cast with his.
-func (h *Handlers) addPrinters(ctx context.Context, p ballot.Poll, b *procedure.Brief) error {
+func (h *Handlers) addPrinters(ctx context.Context, p ballot.Poll, b *hook.Brief) error {
 	if p.SpotCheck == nil || p.SpotCheck.CountCalls().Denied == 0 {
 		return nil
 	}

@@ -7,12 +7,13 @@ import (
 
 	"gongzhi/internal/polls/ballot"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 )
 
 func TestTheStreetIsToldTheSizeOfTheSample(t *testing.T) {
 	t.Parallel()
 	var p ballot.Poll
-	var b procedure.Brief
+	var b hook.Brief
 	addSample(p, &b)
 	require.Empty(t, b.Findings)
 

@@ -8,6 +8,7 @@ import (
 	"gongzhi/internal/notify"
 	"gongzhi/internal/polls/ballot"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/internal/record"
 	"gongzhi/server/rest"
 )
@@ -192,7 +193,7 @@ func (h *Handlers) composeReminder(ctx context.Context, m loadedPoll, now time.T
 		Reminder: &notify.VoterReminder{
 			Organiser: head.Organiser,
 			Title:     head.Title,
-			LastDay:   calendar.DateOf(procedure.LastMoment(*m.poll.Closes)),
+			LastDay:   calendar.DateOf(voting.LastMoment(*m.poll.Closes)),
 			Phone:     office.OfficePhone,
 		},
 	}, err

@@ -12,6 +12,7 @@ import (
 	"gongzhi/internal/platform/each"
 	"gongzhi/internal/polls/ballot"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/internal/record"
 	"gongzhi/rules"
 )
@@ -79,7 +80,7 @@ func (h *Handlers) notifyTurnout(ctx context.Context, kase record.Case, p ballot
 		occasion, subject = "enough", "参与比例已达标"
 	case now.Sub(*p.Opens) < p.Closes.Sub(now):
 		return nil
-	case calendar.DateOf(now).DaysUntil(calendar.DateOf(procedure.LastMoment(*p.Closes))) < urgentDays:
+	case calendar.DateOf(now).DaysUntil(calendar.DateOf(voting.LastMoment(*p.Closes))) < urgentDays:
 		occasion = h.Clock.Today()
 	}
 

@@ -6,11 +6,12 @@ import (
 	"gongzhi/internal/polls"
 	"gongzhi/internal/polls/ballot"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 )
 
 // warnOfUncorrectedRoll warns the user who could freeze the roll (make the list of voters final) without correcting it
 // after an upheld objection. That answer's reason is published.
-func (h *Handlers) warnOfUncorrectedRoll(ctx context.Context, number string, b *procedure.Brief) error {
+func (h *Handlers) warnOfUncorrectedRoll(ctx context.Context, number string, b *hook.Brief) error {
 	shown, err := h.rollDisplayStart(ctx, number)
 	if err != nil {
 		return err

@@ -5,7 +5,7 @@ import (
 
 	"gongzhi/internal/personal"
 	"gongzhi/internal/polls/ballot"
-	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/wording"
 	"gongzhi/internal/record"
 	"gongzhi/internal/roll"
 	"gongzhi/internal/spreadsheet"
@@ -15,31 +15,31 @@ import (
 // Board is what the organiser of a vote sees at any moment. What is hidden until the close is left out.
 type Board struct {
 	OutcomeView
-	Poll       ballot.Poll         `json:"poll" doc:"the vote's settings, state and result"`
-	Notice     string              `json:"notice" doc:"the voting rule in words, for the notice"`
-	Channels   []ChannelCount      `json:"channels" doc:"the number of ballots that count, for each of web, paper and door"`
-	Cells      []ballot.Cell       `json:"cells" doc:"the turnout by building; small buildings are merged"`
-	Totals     *rules.Totals       `json:"totals,omitempty" doc:"the weight of each choice so far; absent whenever forecast is"`
-	Forecast   *rules.Forecast     `json:"forecast,omitempty" doc:"the prospect under the voting rule, and what the vote still needs; absent while results are hidden, and if secrecy.restricted is set"`
-	Prospects  Prospects           `json:"prospects" doc:"the vote's chance of passing, with a sentence for display"`
-	Turnout    Turnout             `json:"turnout" doc:"the participation so far, which is shown even while results are hidden"`
-	Measures   []MeasureView       `json:"measures" doc:"heads, and area where the rule asks for it, with their tests"`
-	Left       *procedure.TimeLeft `json:"left,omitempty" doc:"the time that is left for voting, while the vote is open"`
-	Checkpoint *ballot.Checkpoint  `json:"checkpoint,omitempty" doc:"the newest signed checkpoint of the ledger of ballots; absent if there is none"`
-	Witnesses  []ballot.Sent       `json:"witnesses" doc:"the outside parties that also keep the checkpoints, and what they have"`
-	Letters    []ballot.LetterRun  `json:"letters" doc:"runs of letters with personal codes, newest first, at most 20; empty for whoever may not know who is on the roll"`
-	Reissues   []ballot.Reissue    `json:"reissues,omitempty" doc:"codes that were issued again, oldest first; left out like letters"`
-	Readings   []roll.Reading      `json:"readings" doc:"the occasions on which somebody has seen who is on the roll, newest first, at most 50; empty for whoever may not know it"`
-	Now        time.Time           `json:"now" doc:"the present time on the server's clock, which a demo can move forward"`
-	May        PollRights          `json:"may" doc:"the actions that the caller may take now"`
-	Secrecy    Secrecy             `json:"secrecy" doc:"the risk that the result reveals choices, and what the caller may see and decide about it"`
-	Path       []PathStep          `json:"path" doc:"the way of the vote with its days"`
-	Gaps       []GapView           `json:"gaps,omitempty" doc:"the entries that the ledger lacks since an older copy of the data was opened; no ballot is taken while a gap is not decided"`
-	Next       *NextStep           `json:"next,omitempty" doc:"the next thing that the caller has to do; absent while it is somebody else's turn"`
-	Paper      *Paper              `json:"paper,omitempty" doc:"the notice that the next answer publishes"`
-	Sheets     ballot.SheetCounts  `json:"sheets" doc:"the numbers of paper and door ballots that are waiting, late or set aside"`
-	Canvassers []ballot.Canvasser  `json:"canvassers,omitempty" doc:"the people who may take ballots at the door beside the posts that enter them"`
-	Enterers   []ballot.Canvasser  `json:"enterers,omitempty" doc:"the people who may enter paper ballots beside the posts that do so"`
+	Poll       ballot.Poll        `json:"poll" doc:"the vote's settings, state and result"`
+	Notice     string             `json:"notice" doc:"the voting rule in words, for the notice"`
+	Channels   []ChannelCount     `json:"channels" doc:"the number of ballots that count, for each of web, paper and door"`
+	Cells      []ballot.Cell      `json:"cells" doc:"the turnout by building; small buildings are merged"`
+	Totals     *rules.Totals      `json:"totals,omitempty" doc:"the weight of each choice so far; absent whenever forecast is"`
+	Forecast   *rules.Forecast    `json:"forecast,omitempty" doc:"the prospect under the voting rule, and what the vote still needs; absent while results are hidden, and if secrecy.restricted is set"`
+	Prospects  Prospects          `json:"prospects" doc:"the vote's chance of passing, with a sentence for display"`
+	Turnout    Turnout            `json:"turnout" doc:"the participation so far, which is shown even while results are hidden"`
+	Measures   []MeasureView      `json:"measures" doc:"heads, and area where the rule asks for it, with their tests"`
+	Left       *wording.TimeLeft  `json:"left,omitempty" doc:"the time that is left for voting, while the vote is open"`
+	Checkpoint *ballot.Checkpoint `json:"checkpoint,omitempty" doc:"the newest signed checkpoint of the ledger of ballots; absent if there is none"`
+	Witnesses  []ballot.Sent      `json:"witnesses" doc:"the outside parties that also keep the checkpoints, and what they have"`
+	Letters    []ballot.LetterRun `json:"letters" doc:"runs of letters with personal codes, newest first, at most 20; empty for whoever may not know who is on the roll"`
+	Reissues   []ballot.Reissue   `json:"reissues,omitempty" doc:"codes that were issued again, oldest first; left out like letters"`
+	Readings   []roll.Reading     `json:"readings" doc:"the occasions on which somebody has seen who is on the roll, newest first, at most 50; empty for whoever may not know it"`
+	Now        time.Time          `json:"now" doc:"the present time on the server's clock, which a demo can move forward"`
+	May        PollRights         `json:"may" doc:"the actions that the caller may take now"`
+	Secrecy    Secrecy            `json:"secrecy" doc:"the risk that the result reveals choices, and what the caller may see and decide about it"`
+	Path       []PathStep         `json:"path" doc:"the way of the vote with its days"`
+	Gaps       []GapView          `json:"gaps,omitempty" doc:"the entries that the ledger lacks since an older copy of the data was opened; no ballot is taken while a gap is not decided"`
+	Next       *NextStep          `json:"next,omitempty" doc:"the next thing that the caller has to do; absent while it is somebody else's turn"`
+	Paper      *Paper             `json:"paper,omitempty" doc:"the notice that the next answer publishes"`
+	Sheets     ballot.SheetCounts `json:"sheets" doc:"the numbers of paper and door ballots that are waiting, late or set aside"`
+	Canvassers []ballot.Canvasser `json:"canvassers,omitempty" doc:"the people who may take ballots at the door beside the posts that enter them"`
+	Enterers   []ballot.Canvasser `json:"enterers,omitempty" doc:"the people who may enter paper ballots beside the posts that do so"`
 
 	CanvassersRevision int64 `json:"canvassers_revision,omitempty" doc:"the revision to be sent with a change of the canvassers"`
 	EnterersRevision   int64 `json:"enterers_revision,omitempty" doc:"the revision to be sent with a change of the enterers"`

@@ -12,6 +12,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/wording"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 	"gongzhi/server/rest"
@@ -69,21 +70,21 @@ type DueCell struct {
 
 // DueTask is one task of a cell.
 type DueTask struct {
-	ID        string              `json:"id"`
-	Case      string              `json:"case"`
-	CaseTitle string              `json:"case_title"`
-	KindName  string              `json:"kind_name"`
-	Title     string              `json:"title"` // the title of the stage
-	Subject   string              `json:"subject,omitempty"`
-	Holder    procedure.Holder    `json:"holder"`
-	Basis     procedure.Basis     `json:"basis"`
-	Due       *time.Time          `json:"due,omitempty"`
-	Day       string              `json:"day,omitempty"`
-	Paused    bool                `json:"paused,omitempty"`
-	Card      string              `json:"card,omitempty"`
-	Unmanned  bool                `json:"unmanned,omitempty"`
-	Left      *procedure.TimeLeft `json:"left,omitempty"`
-	Suspended bool                `json:"suspended,omitempty" doc:"whether the task's case is suspended, so that the board counts the task as paused and without its card"`
+	ID        string            `json:"id"`
+	Case      string            `json:"case"`
+	CaseTitle string            `json:"case_title"`
+	KindName  string            `json:"kind_name"`
+	Title     string            `json:"title"` // the title of the stage
+	Subject   string            `json:"subject,omitempty"`
+	Holder    procedure.Holder  `json:"holder"`
+	Basis     procedure.Basis   `json:"basis"`
+	Due       *time.Time        `json:"due,omitempty"`
+	Day       string            `json:"day,omitempty"`
+	Paused    bool              `json:"paused,omitempty"`
+	Card      string            `json:"card,omitempty"`
+	Unmanned  bool              `json:"unmanned,omitempty"`
+	Left      *wording.TimeLeft `json:"left,omitempty"`
+	Suspended bool              `json:"suspended,omitempty" doc:"whether the task's case is suspended, so that the board counts the task as paused and without its card"`
 }
 
 // dueFilter returns the store's filter for the deadline board, and today's date.

@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/ops"
 	"gongzhi/internal/polls/consent"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/storetest"
 	"gongzhi/server/auth"
@@ -97,7 +98,7 @@ func TestOverview(t *testing.T) {
 	shows(w, "director", "/session", &director)
 	require.Contains(t, head.Menu, "overview")
 	require.NotContains(t, director.Menu, "overview")
-	for _, board := range []string{procedure.Polls, procedure.Elections} {
+	for _, board := range []string{voting.Polls, procedure.Elections} {
 		require.True(t, w.App.Access.FollowsBoard(procedure.StreetHead, board), board)
 		require.False(t, w.App.Access.FollowsBoard(procedure.DepartmentHead, board), board)
 	}

@@ -15,6 +15,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/claims"
 	"gongzhi/internal/procedure/flow"
 	"gongzhi/internal/record"
 	"gongzhi/server/rest"
@@ -340,7 +341,7 @@ func (s *Service) answerAsResident(ctx context.Context, in *rest.Body[ResidentAn
 func (s *Service) sendOnce(
 	ctx context.Context, filed record.Command, store func() (*record.Command, error),
 ) (*rest.Reply[Followed], error) {
-	stored, err := procedure.WithClaims(ctx, s.Cases.Reader, func(ctx context.Context) (*record.Command, error) {
+	stored, err := claims.WithClaims(ctx, s.Cases.Reader, func(ctx context.Context) (*record.Command, error) {
 		// a correction can collide with another form of the same person
 		return s.Cases.StoredOnce(ctx, rest.CallOf(ctx), store)
 	})

@@ -14,6 +14,7 @@ import (
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/record"
 	"gongzhi/server/rest"
 )
@@ -160,7 +161,7 @@ func (s *Service) storeReopening(ctx context.Context, filed record.Command, b Re
 }
 
 // withEarlierCase wraps intake so that its filing follows the case numbered earlier, which at most one case may follow.
-func withEarlierCase(intake procedure.Intake, earlier string) procedure.Intake {
+func withEarlierCase(intake hook.Intake, earlier string) hook.Intake {
 	file := intake.File
 	intake.File = func(
 		ctx context.Context, form []byte, who procedure.Filer, now time.Time,

@@ -17,7 +17,7 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/plaintext"
 )
 
 // The bounds of a JSON body.
@@ -48,7 +48,7 @@ func parseStrictError(message string) (e ProblemError, ok bool) {
 
 // strictFormat is JSON as this API reads it: no duplicate, unknown or differently written name, no trailing data,
 // valid UTF-8, no control characters in texts, a bounded depth. encoding/json alone would take Title for title and
-// the last of two equal names, and replace broken UTF-8 in silence. Texts are normalised (procedure.NormalizeText),
+// the last of two equal names, and replace broken UTF-8 in silence. Texts are normalised (plaintext.NormalizeText),
 // those of free JSON too.
 var strictFormat = huma.Format{
 	Marshal: func(w io.Writer, v any) error { return json.NewEncoder(w).Encode(v) },
@@ -175,14 +175,14 @@ func (p *parser) parseValue(path string, depth int) (any, error) {
 // secretFields are the names of the inputs that hold passwords and tokens.
 var secretFields = []string{"password", "old", "new", "again", "secret", "token"}
 
-// normalizeField applies procedure.NormalizeText to the text at an input path, except to secretFields
+// normalizeField applies plaintext.NormalizeText to the text at an input path, except to secretFields
 // outside a case's form.
 func normalizeField(path, text string) string {
 	members := strings.Split(path, ".")
 	if slices.Contains(secretFields, members[len(members)-1]) && !slices.Contains(members, "form") {
 		return text
 	}
-	return procedure.NormalizeText(text)
+	return plaintext.NormalizeText(text)
 }
 
 func (p *parser) parseList(path string, depth int) (any, error) {
@@ -236,7 +236,7 @@ func (p *parser) parseClosingDelimiter(path string) error {
 // childPath appends a member's name to a path, and shortens a long name for use in a message.
 func childPath(path, name string) string {
 	const longest = 60 // the length of a name in a message
-	name = procedure.Excerpt(name, longest)
+	name = plaintext.Excerpt(name, longest)
 	if path == "" {
 		return name
 	}
@@ -307,7 +307,7 @@ func checkShape(tree any, t reflect.Type, path string, tag reflect.StructTag) er
 				return &strictError{code: "input.date_range", path: path, text: err.Error()}
 			}
 		}
-		if tag.Get("blank") == "no" && procedure.IsBlank(v) {
+		if tag.Get("blank") == "no" && plaintext.IsBlank(v) {
 			return &strictError{code: "input.short", path: path, text: "不能为空"}
 		}
 		if t.Kind() == reflect.String && tag.Get("text") != "file" {

@@ -18,6 +18,7 @@ import (
 	"gongzhi/internal/cases/printing"
 	"gongzhi/internal/clock"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/record"
 	"gongzhi/internal/telemetry"
 	"gongzhi/server"
@@ -63,7 +64,7 @@ type Config struct {
 	Task procedure.Opened
 	// Procedures are the built-in procedures besides the sample one.
 	Procedures []procedure.Procedure
-	Intakes    map[procedure.Kind]procedure.Intake
+	Intakes    map[procedure.Kind]hook.Intake
 	Groups     map[procedure.Kind]string
 
 	Reader    Reader
@@ -85,7 +86,7 @@ type Config struct {
 }
 
 // WithProcedure adds a built-in procedure with its intake.
-func WithProcedure(p procedure.Procedure, intake procedure.Intake) func(*Config) {
+func WithProcedure(p procedure.Procedure, intake hook.Intake) func(*Config) {
 	return func(c *Config) {
 		c.Procedures = append(c.Procedures, p)
 		c.Intakes[p.Kind] = intake

@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/record"
 )
 
@@ -25,8 +26,8 @@ func (w *World) EndsSettled() {
 func (w *World) endInDebtTo(creditors []procedure.Holder) {
 	w.T.Helper()
 	intake := w.App.Cases.Intakes[w.Kind.Kind]
-	intake.FindDebt = func(context.Context, procedure.Interruption) (*procedure.Debt, error) {
-		return &procedure.Debt{Title: "结清经费", Role: procedure.DepartmentClerk, Creditors: creditors, Workdays: 5}, nil
+	intake.FindDebt = func(context.Context, hook.Interruption) (*hook.Debt, error) {
+		return &hook.Debt{Title: "结清经费", Role: procedure.DepartmentClerk, Creditors: creditors, Workdays: 5}, nil
 	}
 	w.App.Cases.Intakes[w.Kind.Kind] = intake
 	w.CloseCase(SampleNumber, procedure.Terminated)

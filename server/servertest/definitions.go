@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/schedule"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/stores"
 )
@@ -20,8 +21,8 @@ type Rehearsing struct{ Refuses error }
 // and Refuses as the error.
 func (r *Rehearsing) Rehearse(
 	_ context.Context, _ string, _ *flow.Definition, way flow.Way, from time.Time,
-) ([]procedure.DiaryLine, error) {
-	return []procedure.DiaryLine{{At: from, Text: way.End}}, r.Refuses
+) ([]schedule.DiaryLine, error) {
+	return []schedule.DiaryLine{{At: from, Text: way.End}}, r.Refuses
 }
 
 // formReads supplies the sample units against which forms are validated in tests.

@@ -11,6 +11,7 @@ import (
 	"gongzhi/internal/notify"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/stores"
 )
@@ -92,12 +93,12 @@ func (b BlobStore) Open(_ context.Context, key string) (io.ReadCloser, error) {
 
 // Intake is a fake intake that blocks titles containing 扫码率, as the sample list's negative
 // item does.
-func Intake() procedure.Intake { return procedure.Intake{Check: checkForm, File: fileForm} }
+func Intake() hook.Intake { return hook.Intake{Check: checkForm, File: fileForm} }
 
-func checkForm(_ context.Context, form []byte, _ procedure.Filer, _ time.Time) (procedure.Check, error) {
-	c := procedure.Check{
+func checkForm(_ context.Context, form []byte, _ procedure.Filer, _ time.Time) (hook.Check, error) {
+	c := hook.Check{
 		Findings: []procedure.Finding{{Level: "ok", Code: "list.clear", Message: "不在负面清单"}},
-		Money:    &procedure.Money{PerCommunityFen: 960_000, TotalFen: 4_800_000},
+		Money:    &hook.Money{PerCommunityFen: 960_000, TotalFen: 4_800_000},
 	}
 	if bytes.Contains(form, []byte("扫码率")) {
 		c.Findings = append(c.Findings, procedure.Finding{

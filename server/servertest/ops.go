@@ -13,6 +13,7 @@ import (
 
 	"gongzhi/internal/ops"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/wording"
 	"gongzhi/internal/record"
 	"gongzhi/server"
 	"gongzhi/server/opsapi"
@@ -218,7 +219,7 @@ func (m *fakeInspector) StartBatch(_ context.Context, id string) error {
 // Stuck opens an incident and returns its id. holds are the blocked cases or tasks, such as XW-ZR-2026-014.7.
 func (w *World) Stuck(kind ops.Kind, unit string, holds ...string) string {
 	w.T.Helper()
-	f := ops.Finding{Unit: unit, Responsible: "区财政局", Sentence: procedure.Sentence{Text: "卡住了。"}}
+	f := ops.Finding{Unit: unit, Responsible: "区财政局", Sentence: wording.Sentence{Text: "卡住了。"}}
 	for _, held := range holds {
 		number, _, ofTask := strings.Cut(held, ".")
 		a := ops.Affected{Number: number}

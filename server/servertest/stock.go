@@ -16,6 +16,7 @@ import (
 	"gongzhi/internal/apiclient"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/schedule"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/storetest"
 	"gongzhi/server/opsapi"
@@ -142,8 +143,8 @@ func SupplementTask() procedure.Opened {
 type foreseeing struct{}
 
 func (foreseeing) Forecast(
-	_ context.Context, f procedure.Filing, _ json.RawMessage, assumed []procedure.Assumption,
-) (out procedure.Forecast, _ error) {
+	_ context.Context, f procedure.Filing, _ json.RawMessage, assumed []schedule.Assumption,
+) (out schedule.Forecast, _ error) {
 	for _, a := range assumed {
 		out.End = a.Day.String()
 	}
@@ -152,7 +153,7 @@ func (foreseeing) Forecast(
 
 func (foreseeing) Effects(
 	context.Context, procedure.Filing, json.RawMessage, []procedure.Command,
-) (none procedure.Effects, _ error) {
+) (none schedule.Effects, _ error) {
 	return none, nil
 }
 

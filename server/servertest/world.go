@@ -26,6 +26,7 @@ import (
 	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/platform/urlpath"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/store"
 	"gongzhi/internal/store/stores"
 	"gongzhi/internal/store/storetest"
@@ -98,7 +99,7 @@ func configure(t *testing.T, change []func(*Config)) (*World, Config) {
 	c := Config{
 		Case:       SampleCase(),
 		Task:       SampleTask(),
-		Intakes:    map[procedure.Kind]procedure.Intake{w.Kind.Kind: Intake()},
+		Intakes:    map[procedure.Kind]hook.Intake{w.Kind.Kind: Intake()},
 		Reader:     &w.reader,
 		SSO:        obliging{now: func() time.Time { return w.Now }},
 		Rehearser:  &Rehearsing{},

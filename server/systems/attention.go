@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/ops"
 	"gongzhi/internal/platform/each"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/wording"
 	"gongzhi/internal/record"
 	"gongzhi/server/rest"
 )
@@ -272,10 +273,10 @@ func (d detector) Detect(ctx context.Context, _ time.Time) (found []ops.Finding,
 				Responsible: a.UnitName,
 				Unit:        a.Unit,
 				Facts:       map[string]string{"system": a.Code},
-				Sentence: procedure.Sentence{
+				Sentence: wording.Sentence{
 					Text:  name + rest,
-					Tone:  procedure.ToneYellow,
-					Parts: []procedure.Phrase{{Text: name, Strong: true}, {Text: rest}},
+					Tone:  wording.ToneYellow,
+					Parts: []wording.Phrase{{Text: name, Strong: true}, {Text: rest}},
 				},
 			})
 		}

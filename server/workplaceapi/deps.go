@@ -14,7 +14,7 @@ import (
 	"gongzhi/internal/clock"
 	"gongzhi/internal/jobs"
 	"gongzhi/internal/ops"
-	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/wording"
 	"gongzhi/internal/record"
 	"gongzhi/internal/staff"
 	"gongzhi/internal/workplace"
@@ -128,10 +128,10 @@ func (d detector) Detect(ctx context.Context, _ time.Time) (found []ops.Finding,
 	}
 	troubles, _, err := d.link.Troubles(ctx)
 	for _, t := range troubles {
-		said := procedure.Sentence{
+		said := wording.Sentence{
 			Text:  t.Text + "。",
-			Parts: []procedure.Phrase{{Text: t.Text + "。"}},
-			Tone:  procedure.ToneYellow,
+			Parts: []wording.Phrase{{Text: t.Text + "。"}},
+			Tone:  wording.ToneYellow,
 		}
 		found = append(found, ops.Finding{Cause: string(t.Part), Responsible: "运维", Sentence: said})
 	}

@@ -9,6 +9,7 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/elections/election"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 )
@@ -129,7 +130,7 @@ func (a *effectsAudit) hasLostOnlyDefaultDay(was cases.TaskView) bool {
 func (a *effectsAudit) checkPeriodStaysLate(was cases.DeadlineView, at time.Time) {
 	due := was.Deadline.Deadline.Due
 	hasPassed := was.State == "running" && !due.IsZero() && !at.Before(due)
-	isWaitedOut := was.Clock == procedure.VotingClock ||
+	isWaitedOut := was.Clock == voting.VotingClock ||
 		slices.ContainsFunc(a.Waits, func(w cases.WaitView) bool { return w.What == was.Clock })
 	if (!hasPassed && was.Missed == nil) || isWaitedOut || strings.Contains(was.Clock, "#") {
 		return

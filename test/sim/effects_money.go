@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/internal/cases"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 )
 
 // moneyFields says where a procedure has its money.
@@ -322,7 +323,7 @@ func (a *effectsAudit) readPayersBriefs() {
 }
 
 // readBrief returns the brief of a task, or nil if it has no holder who gets one.
-func (a *effectsAudit) readBrief(task cases.TaskView) *procedure.Brief {
+func (a *effectsAudit) readBrief(task cases.TaskView) *hook.Brief {
 	for _, holder := range a.W.WhoMayAnswer(task.Holder) {
 		var page cases.CaseDetail
 		if r := holder.Get("/cases/" + a.Number); r.OK() {

@@ -15,7 +15,7 @@ import (
 	"time"
 
 	"gongzhi/internal/apiclient"
-	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/jsontree"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 )
@@ -302,11 +302,11 @@ func (r *replay) rewriteBody(s *tapedStep, replaced Object) apiclient.Content {
 	return content
 }
 
-func isSameValue(a, b any) bool { return procedure.IsSameJSON(Encode(a), Encode(b)) }
+func isSameValue(a, b any) bool { return jsontree.IsSameJSON(Encode(a), Encode(b)) }
 
 // listChanges returns the fields in which two forms differ, sorted.
 func listChanges(before, after Object) []string {
-	return procedure.NewPatch(Encode(before), Encode(after)).Members()
+	return jsontree.NewPatch(Encode(before), Encode(after)).Members()
 }
 
 // findAskedAgain returns the latest answer of the tape to an open task that the clean run does not have at this

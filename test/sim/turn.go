@@ -5,6 +5,7 @@ import (
 
 	"gongzhi/internal/cases"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 )
 
 // Allows reports whether the task offers an answer to the person who is answering.
@@ -18,7 +19,7 @@ func (c *Case) Writable(t *Turn, field string) bool {
 }
 
 // Precheck is what the page says of the form while it is typed.
-func (t *Turn) Precheck() (check procedure.Check) {
+func (t *Turn) Precheck() (check hook.Check) {
 	if r := t.By.Post("/tasks/"+t.Task.ID+"/check", Object{"form": t.Form}); r.OK() {
 		r.Into(&check)
 	}

@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/internal/cases/damage"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/claims"
 	"gongzhi/internal/store/storetest"
 )
 
@@ -20,7 +21,7 @@ func testPersons(t *testing.T, b bundle) {
 	file := func(id string, seen int64) (string, error) {
 		start := storetest.Filing(id)
 		start.Form = []byte(`{"card":"` + card + `"}`)
-		start.Command.Persons = []procedure.PersonSeen{{Kind: storetest.Kind, Number: card, Seen: seen}}
+		start.Command.Persons = []claims.PersonSeen{{Kind: storetest.Kind, Number: card, Seen: seen}}
 		filed, _, err := s.StartCase(ctx, start)
 		return filed.Case, err
 	}
@@ -44,7 +45,7 @@ func testPersons(t *testing.T, b bundle) {
 		_, err := file(fmt.Sprint("at once ", i), 0)
 		return err
 	})
-	refused := len(errs) - len(storetest.Winners(t, errs, procedure.CodeConcurrent))
+	refused := len(errs) - len(storetest.Winners(t, errs, claims.CodeConcurrent))
 	first := counted()
 	require.Equal(t, []int{3, 1}, []int{refused, len(first)})
 	require.NotContains(t, fmt.Sprint(storetest.Dump(t, b.Bundle, "case_persons", "commands", "filings")), card[:14])

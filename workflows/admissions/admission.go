@@ -8,6 +8,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/admissions/admission"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/worklist"
 	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/gate"
 )
@@ -229,7 +230,7 @@ func (c admissionCase) noteHeardCommunities() {
 func (c admissionCase) addToList(decision procedure.Answer) {
 	c.EarlyEnd().SetCleanup(removeFromList)
 	c.run.listed = true
-	why := procedure.ListReason("add", c.facts.Title, decision == procedure.AgreeIf)
+	why := worklist.ListReason("add", c.facts.Title, decision == procedure.AgreeIf)
 	c.WorkList().Publish(why, []procedure.ListChange{{Op: "add", Item: c.facts.Item(c.Filing().Case)}})
 }
 

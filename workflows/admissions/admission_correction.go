@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/internal/admissions/admission"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/worklist"
 	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/gate"
 )
@@ -91,7 +92,7 @@ func (c admissionCase) correctListedItem() {
 		item.ValidUntil = right.ValidUntil
 		changes = append(changes, procedure.ListChange{Op: "change", Item: item})
 	}
-	c.WorkList().Publish(procedure.ListReason("change", c.facts.Title, false), changes)
+	c.WorkList().Publish(worklist.ListReason("change", c.facts.Title, false), changes)
 }
 
 // undoAdmission takes back the approval and the list item of an earlier pass, so that no community is bound while the

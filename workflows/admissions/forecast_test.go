@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/schedule"
 	"gongzhi/workflows/forecast"
 	wt "gongzhi/workflows/workflowtest"
 )
@@ -20,16 +21,16 @@ import (
 func TestForecast_Assumed(t *testing.T) {
 	t.Parallel()
 	c := wt.New(t, "2026-09-07 09:00")
-	text := func(assumed ...procedure.Assumption) string {
+	text := func(assumed ...schedule.Assumption) string {
 		f, err := family.Foresee(t.Context(), c, sample(), 0, c.Now(), assumed...)
 		require.NoError(t, err)
 		return wt.ForecastText(f)
 	}
-	accepted := procedure.Assumption{Step: "formal-review#1", Day: wt.Date("2026-09-07")}
+	accepted := schedule.Assumption{Step: "formal-review#1", Day: wt.Date("2026-09-07")}
 	require.Contains(t, text(accepted), "2026-09-28 至 2026-10-10 公布")
-	late := text(accepted, procedure.Assumption{Step: "joint-review#1", Unit: "XW-CZJ", Day: wt.Date("2026-09-21")},
-		procedure.Assumption{Step: "joint-review#1", Day: wt.Date("2026-09-18")},
-		procedure.Assumption{Step: "decision#1", Day: wt.Date("2026-10-20")})
+	late := text(accepted, schedule.Assumption{Step: "joint-review#1", Unit: "XW-CZJ", Day: wt.Date("2026-09-21")},
+		schedule.Assumption{Step: "joint-review#1", Day: wt.Date("2026-09-18")},
+		schedule.Assumption{Step: "decision#1", Day: wt.Date("2026-10-20")})
 	require.Contains(t, late, "至 2026-09-21 评估会审\n")
 	require.Contains(t, late, "至 2026-10-20 联席会议审定（超期）")
 	require.Contains(t, late, "2026-10-20 至 2026-10-27 公布")

@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/internal/admissions/admission"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/wording"
 	wt "gongzhi/workflows/workflowtest"
 )
 
@@ -103,7 +104,7 @@ func TestNoMoney_NoVersionCallsTheWorkUnpaid(t *testing.T) {
 			})
 
 			for _, e := range c.Events {
-				text, _ := procedure.EventText(e)
+				text, _ := wording.EventText(e)
 				require.NotRegexp(t, "拨付|经费到位", text)
 			}
 			for _, task := range tasksOf(c, admission.Funding) {

@@ -17,6 +17,7 @@ import (
 	"gongzhi/activities"
 	standstill "gongzhi/internal/ops"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/wording"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/stores"
 	"gongzhi/internal/store/storetest"
@@ -115,7 +116,7 @@ func (l *lookout) lastRun(t *testing.T, kind standstill.Kind) standstill.Run {
 
 func found(text string) func() ([]standstill.Finding, error) {
 	return func() ([]standstill.Finding, error) {
-		return []standstill.Finding{{Cause: text, Since: storetest.Now, Sentence: procedure.Sentence{Text: text}}}, nil
+		return []standstill.Finding{{Cause: text, Since: storetest.Now, Sentence: wording.Sentence{Text: text}}}, nil
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/wording"
 	"gongzhi/workflows/caserun"
 	wt "gongzhi/workflows/workflowtest"
 )
@@ -76,7 +77,7 @@ func TestNaming_TheMatterGoesToWhomTheAnswerNames(t *testing.T) {
 	})
 
 	require.Equal(t, "accept 0102", o.Result)
-	text, _ := procedure.EventText(c.Of(procedure.TaskAnswered)[0])
+	text, _ := wording.EventText(c.Of(procedure.TaskAnswered)[0])
 	require.Equal(t, "示例-钱二（区委社会工作部）办理「dispatch」：受理，派给 石榴巷社区。", text)
 	require.Len(t, c.OpenedAt("sign", ""), 1)
 }

@@ -8,6 +8,7 @@ import (
 	"go.temporal.io/sdk/workflow"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/wording"
 	"gongzhi/workflows/caserun"
 	wt "gongzhi/workflows/workflowtest"
 )
@@ -101,7 +102,7 @@ func TestAmendment_OnlyItsDeciderOpensItWithinItsWindow(t *testing.T) {
 
 	require.Equal(t, "a1 move1 c1 d1", c.Path())
 	require.Zero(t, c.Count(procedure.NoticePosted), "an abandoned amendment has no consequences")
-	text, _ := procedure.EventText(c.Of(procedure.AmendmentOpened)[0])
+	text, _ := wording.EventText(c.Of(procedure.AmendmentOpened)[0])
 	require.Equal(t, mover.Name+" 提出「变更日期」。", text)
 }
 

@@ -9,6 +9,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/payments"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/jsontree"
 	"gongzhi/workflows/gate"
 )
 
@@ -287,7 +288,7 @@ func (c Case) withdrawCorrection(cmd procedure.Command) {
 func (c Case) makeCorrection(cmd procedure.Command, by procedure.Actor, proposal int64, rework *procedure.Rework) {
 	a := *cmd.Correction
 	amended := *cmd.Amended
-	amended.Facts = procedure.NewPatch(a.FactsBefore, amended.Facts).Overwrite(c.encodeFacts())
+	amended.Facts = jsontree.NewPatch(a.FactsBefore, amended.Facts).Overwrite(c.encodeFacts())
 	cmd.Amended = &amended
 	amends := c.applyForm(cmd, procedure.Stage{})
 	if amends == nil {

@@ -5,6 +5,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/rules"
 	"gongzhi/workflows/gate"
 )
@@ -50,7 +51,7 @@ func (c Case) noteHeldWaits(p *pendingCorrection) {
 		if !p.Holds || lane.wait.Until == nil {
 			continue
 		}
-		last := calendar.DateOf(procedure.LastMoment(*lane.wait.Until))
+		last := calendar.DateOf(voting.LastMoment(*lane.wait.Until))
 		if p.heldDay.IsZero() || last.Before(p.heldDay) {
 			p.heldDay = last
 		}

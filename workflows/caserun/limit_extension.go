@@ -6,6 +6,7 @@ import (
 	"gongzhi/activities"
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/worklist"
 	"gongzhi/workflows/gate"
 )
 
@@ -64,7 +65,7 @@ func (c Case) extendLimit(cmd procedure.Command, except *Clock) error {
 	limit := c.limit
 	longer := limit.countedFrom(limit.deadline.Anchor, limit.deadline.Rule)
 	longer.Rule.Period.N += cmd.Days
-	limit.reminds.RemindDays = procedure.LapseWarningDays
+	limit.reminds.RemindDays = worklist.LapseWarningDays
 
 	p, runs := c.planDeadline(limit, "延期", longer)
 	if !runs || limit.expired {

@@ -9,6 +9,7 @@ import (
 	"gongzhi/activities"
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/worklist"
 	"gongzhi/workflows/gate"
 )
 
@@ -30,8 +31,8 @@ func (c Deadlines) AnnounceLimit(news LimitNews) {
 	}
 
 	limit := c.limit
-	limit.reminds.RemindDays = procedure.LapseWarningDays
-	request := activities.PlanRequest{Running: new(limit.deadline), RemindDays: procedure.LapseWarningDays}
+	limit.reminds.RemindDays = worklist.LapseWarningDays
+	request := activities.PlanRequest{Running: new(limit.deadline), RemindDays: worklist.LapseWarningDays}
 	if p, ok := c.resolvePlan(request, limit.title+"：提醒"); ok {
 		limit.alarms = p.Alarms
 		c.startWarnings()

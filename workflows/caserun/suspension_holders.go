@@ -7,6 +7,7 @@ import (
 	"gongzhi/activities"
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
 )
 
 // This file has what the end of a suspension does for the holders of tasks whose deadline has not moved. Whoever was in
@@ -70,7 +71,7 @@ func (c Case) giveTimeAfterSuspension(t *task) {
 func (c Case) keepDelay(t *task, since time.Time) {
 	r, now := t.round, c.now(c.ctx)
 	due := t.holderDue()
-	day := calendar.DateOf(procedure.LastMoment(due))
+	day := calendar.DateOf(voting.LastMoment(due))
 	switch r.stage.UnitUntil(&due) {
 	case calendar.Hour:
 		due = due.Add(now.Sub(since))
@@ -97,6 +98,6 @@ func (c Case) keepDelay(t *task, since time.Time) {
 	c.emit(c.ctx, procedure.TaskRedated, procedure.SystemEngine, "", procedure.Redated{
 		Task: t.id,
 		Due:  &due,
-		Day:  calendar.DateOf(procedure.LastMoment(due)).String(),
+		Day:  calendar.DateOf(voting.LastMoment(due)).String(),
 	})
 }

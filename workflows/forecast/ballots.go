@@ -17,11 +17,11 @@ import (
 type (
 	// dating is the input of DatePoll.
 	dating interface {
-		DatesWithDays(*calendar.Calendar, procedure.VotingDays) (procedure.Dates, error)
+		DatesWithDays(*calendar.Calendar, voting.VotingDays) (voting.Dates, error)
 	}
 	// postponing is the input of PostponePoll.
 	postponing interface {
-		Dates(*calendar.Calendar) procedure.Dates
+		Dates(*calendar.Calendar) voting.Dates
 	}
 	// ending is the input of EndVoting.
 	ending struct {

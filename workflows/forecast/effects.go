@@ -11,6 +11,7 @@ import (
 	"go.temporal.io/sdk/workflow"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/schedule"
 )
 
 // EffectsOf previews a correction of a wrong value. It replays the case's past in a simulation, applies the commands of
@@ -18,7 +19,7 @@ import (
 // does not match the event log.
 func EffectsOf(
 	ctx context.Context, c Case, now time.Time, commands []procedure.Command,
-) (effects procedure.Effects, err error) {
+) (effects schedule.Effects, err error) {
 	p := newSimulation(ctx, c, now)
 	broken := p.runWorkflow(func(ctx workflow.Context) { effects, err = p.findEffects(ctx, commands) })
 	if broken != nil {
@@ -30,7 +31,7 @@ func EffectsOf(
 // findEffects compares the case before the commands with the case after them.
 func (p *simulation) findEffects(
 	ctx workflow.Context, commands []procedure.Command,
-) (effects procedure.Effects, err error) {
+) (effects schedule.Effects, err error) {
 	if err := p.replayPast(ctx); err != nil {
 		return effects, err
 	}

@@ -29,7 +29,7 @@ import (
 type Case struct {
 	Procedure procedure.Procedure
 	Workflow  func(workflow.Context, procedure.Filing) (procedure.Outcome, error)
-	Suppose   func(procedure.Supposing) (procedure.Supposed, error) // optional
+	Suppose   func(schedule.Supposing) (schedule.Supposed, error) // optional
 	Filing    procedure.Filing
 	Form      json.RawMessage
 
@@ -38,7 +38,7 @@ type Case struct {
 	Events  []procedure.Event
 	Command func(ctx context.Context, id string) (procedure.Command, error)
 	Tally   any // the result of the activity CountPoll
-	Days    procedure.VotingDays
+	Days    voting.VotingDays
 
 	Calendar *calendar.Calendar
 	Plan     func(context.Context, activities.PlanRequest) (activities.Plan, error)
@@ -54,7 +54,7 @@ type simulation struct {
 	Case
 	request context.Context
 	now     time.Time
-	assumed []procedure.Assumption
+	assumed []schedule.Assumption
 
 	act          func(workflow.Context, procedure.Command) (procedure.Reply, error) // as the case has registered it
 	signals      map[string]workflow.Channel
@@ -74,7 +74,7 @@ type simulation struct {
 
 // Of replays a case's past, simulates its future with the assumed answer days, and returns the forecast. A bad
 // replay is ErrDiffers.
-func Of(ctx context.Context, c Case, now time.Time, assumed []procedure.Assumption) (f procedure.Forecast, err error) {
+func Of(ctx context.Context, c Case, now time.Time, assumed []schedule.Assumption) (f schedule.Forecast, err error) {
 	p := newSimulation(ctx, c, now)
 	p.assumed = assumed
 	if broken := p.runWorkflow(func(ctx workflow.Context) { f, err = p.run(ctx) }); broken != nil {
@@ -139,23 +139,23 @@ func (p *simulation) runWorkflow(player func(workflow.Context)) error {
 }
 
 // run replays the case's past, simulates its future, and returns the forecast.
-func (p *simulation) run(ctx workflow.Context) (procedure.Forecast, error) {
+func (p *simulation) run(ctx workflow.Context) (schedule.Forecast, error) {
 	if err := p.replayPast(ctx); err != nil {
-		return procedure.Forecast{}, err
+		return schedule.Forecast{}, err
 	}
 	p.timeline.forgetEnded()
 	if err := p.simulateFuture(ctx); err != nil {
-		return procedure.Forecast{}, err
+		return schedule.Forecast{}, err
 	}
 	if p.failed != nil && !workflow.IsContinueAsNewError(p.failed) {
-		return procedure.Forecast{}, fmt.Errorf("forecast of %s: %w", p.Filing.Case, p.failed)
+		return schedule.Forecast{}, fmt.Errorf("forecast of %s: %w", p.Filing.Case, p.failed)
 	}
 	return p.result(), p.timeline.err
 }
 
 // result builds the forecast from the timeline: the steps, the assumptions, and a sentence on when the case ends.
-func (p *simulation) result() procedure.Forecast {
-	f := procedure.Forecast{Steps: p.timeline.steps(), Supposed: p.supposed, Provisional: p.timeline.provisional}
+func (p *simulation) result() schedule.Forecast {
+	f := schedule.Forecast{Steps: p.timeline.steps(), Supposed: p.supposed, Provisional: p.timeline.provisional}
 	switch o := p.timeline.outcome; {
 	case o == nil && p.dependsOn != "":
 		f.Sentence = "办结日期暂无法推算，取决于「" + p.dependsOn + "」。"

@@ -11,6 +11,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/schedule"
 )
 
 // After the past of a case has been replayed, this file simulates its future. It answers each open task on an assumed
@@ -127,10 +128,10 @@ func (p *simulation) answerTask(ctx workflow.Context, task *task, given map[stri
 		options = procedure.HelperOptions()
 	}
 
-	var supposed procedure.Supposed
+	var supposed schedule.Supposed
 	if p.Suppose != nil && !advises {
 		var err error
-		supposed, err = p.Suppose(procedure.Supposing{
+		supposed, err = p.Suppose(schedule.Supposing{
 			Stage:    task.Stage,
 			Day:      calendar.DateOf(p.caseTime(ctx)),
 			Form:     p.Form,

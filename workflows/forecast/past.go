@@ -10,6 +10,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
 )
 
 // A forecast of a running case starts by replaying its recorded commands, to bring the simulated workflow to the
@@ -115,11 +116,11 @@ func (p *simulation) replaySignal(ctx workflow.Context, e procedure.Event) {
 		if parent != nil && parent.After != "" && p.timeline.rounds[o.Stage+" "+o.Holder.Unit] == 0 {
 			p.sendSignal(ctx, procedure.FamilySignal, procedure.FamilyNews{Case: parent.After})
 		}
-		if o.Stage == procedure.SecondEntryStage {
+		if o.Stage == voting.SecondEntryStage {
 			p.sendSignal(ctx, procedure.SheetSignal, o.Holder)
 		}
 	case procedure.StageLeft:
-		if decodePayload[procedure.Left](p.timeline, e).Stage == procedure.SecondEntryStage {
+		if decodePayload[procedure.Left](p.timeline, e).Stage == voting.SecondEntryStage {
 			p.sendSignal(ctx, procedure.SheetSignal, procedure.Holder{})
 		}
 	case procedure.ClockStopped:

@@ -14,6 +14,8 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/schedule"
+	"gongzhi/internal/procedure/wording"
 )
 
 const rehearsalKind procedure.Kind = "rehearsal"
@@ -253,8 +255,8 @@ func (r *rehearsal) sendAnswer(ctx workflow.Context, t *task, step flow.Step) {
 
 // Diary returns a readable transcript of events. It omits stage entries, exits and clocks, ends of waits, and
 // changes of due dates.
-func Diary(events []procedure.Event) []procedure.DiaryLine {
-	lines := []procedure.DiaryLine{}
+func Diary(events []procedure.Event) []schedule.DiaryLine {
+	lines := []schedule.DiaryLine{}
 	ofStage := map[string]bool{}
 	d := newTimeline()
 	for _, e := range events {
@@ -270,7 +272,7 @@ func Diary(events []procedure.Event) []procedure.DiaryLine {
 			continue
 		}
 
-		text, _ := procedure.EventText(e)
+		text, _ := wording.EventText(e)
 		if e.Type == procedure.NoticePosted {
 			text += "「" + decodePayload[procedure.Posted](d, e).Text + "」"
 		}
@@ -279,7 +281,7 @@ func Diary(events []procedure.Event) []procedure.DiaryLine {
 			text += "「" + strings.Join(strings.Fields(l.Salutation()+l.Fill(l.Text+"\n"+l.Signed)), " ") + "」"
 		}
 
-		lines = append(lines, procedure.DiaryLine{At: e.At, Type: e.Type, Text: text})
+		lines = append(lines, schedule.DiaryLine{At: e.At, Type: e.Type, Text: text})
 	}
 
 	return lines

@@ -9,6 +9,8 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/schedule"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/internal/slicex"
 )
 
@@ -163,8 +165,8 @@ func (d *timeline) forgetEnded() {
 
 // steps returns the forecast's steps, one for each wait and each round of a stage, whichever units it asks. It
 // omits unused tasks.
-func (d *timeline) steps() []procedure.ForecastStep {
-	var steps []procedure.ForecastStep
+func (d *timeline) steps() []schedule.ForecastStep {
+	var steps []schedule.ForecastStep
 	for _, s := range d.spans {
 		to := s.to
 		if s.of == nil || s.of.silent {
@@ -174,9 +176,9 @@ func (d *timeline) steps() []procedure.ForecastStep {
 			continue
 		}
 
-		i := slices.IndexFunc(steps, func(o procedure.ForecastStep) bool { return o.Step == s.step })
+		i := slices.IndexFunc(steps, func(o schedule.ForecastStep) bool { return o.Step == s.step })
 		if i < 0 {
-			i, steps = len(steps), append(steps, procedure.ForecastStep{
+			i, steps = len(steps), append(steps, schedule.ForecastStep{
 				Step:  s.step,
 				Title: s.title,
 				From:  calendar.DateOf(s.from).String(),
@@ -189,13 +191,13 @@ func (d *timeline) steps() []procedure.ForecastStep {
 		}
 
 		if t := s.of; t != nil {
-			step.Bodies = append(step.Bodies, procedure.ForecastBody{
+			step.Bodies = append(step.Bodies, schedule.ForecastBody{
 				Unit: t.seat.Unit,
 				Name: cmp.Or(t.Holder.Title(), t.seat.Unit),
 			})
 			step.Late, step.Silent = step.Late || t.late, step.Silent || t.silent
 			if t.Due != nil {
-				step.Due = calendar.DateOf(procedure.LastMoment(*t.Due)).String()
+				step.Due = calendar.DateOf(voting.LastMoment(*t.Due)).String()
 			}
 		}
 	}

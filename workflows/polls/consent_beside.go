@@ -8,6 +8,7 @@ import (
 	"gongzhi/internal/polls/ballot"
 	"gongzhi/internal/polls/consent"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/rules"
 	"gongzhi/workflows/caserun"
 )
@@ -106,7 +107,7 @@ func (c consentCase) announceUntilVoting() *announcedDates {
 	c.Corrections().StopCatchingUp()
 	c.StopClock(c.RunningClock("notice"))
 
-	var promised procedure.VotingDays
+	var promised voting.VotingDays
 	for {
 		rollEnds := c.roll.lastDay
 		dates := c.publishVote(promised)
@@ -133,7 +134,7 @@ func (c consentCase) announceUntilVoting() *announcedDates {
 
 // awaitOpening waits until voting can begin, and returns its dates, which a late freeze has postponed. It returns nil
 // if the case is over, or if a new display of the roll leaves no day before the voting.
-func (c consentCase) awaitOpening(dates procedure.Dates) *announcedDates {
+func (c consentCase) awaitOpening(dates voting.Dates) *announcedDates {
 	c.roll.freezeBy = dates.Notice.Day
 	isOutdated := func() bool { return !c.roll.lastDay.Before(dates.Notice.Day) }
 
@@ -149,7 +150,7 @@ func (c consentCase) awaitOpening(dates procedure.Dates) *announcedDates {
 
 // publishVote publishes the notice of the vote, and returns its dates. promised are the days of a notice that a changed
 // roll has outdated, or zero.
-func (c consentCase) publishVote(promised procedure.VotingDays) procedure.Dates {
+func (c consentCase) publishVote(promised voting.VotingDays) voting.Dates {
 	d := c.fixVoteDates(promised)
 	if c.IsOver() {
 		return d.Dates
@@ -157,7 +158,7 @@ func (c consentCase) publishVote(promised procedure.VotingDays) procedure.Dates 
 
 	notice, err := c.facts.VoteNotice(d.Dates, c.roll.frozenOn, d.Disclosure)
 	c.Fail(err)
-	if promised != (procedure.VotingDays{}) {
+	if promised != (voting.VotingDays{}) {
 		notice = consent.AfterChangedRoll(notice)
 	}
 
@@ -168,7 +169,7 @@ func (c consentCase) publishVote(promised procedure.VotingDays) procedure.Dates 
 }
 
 // awaitNoticePeriod waits until the notice's last day has ended, or until isOutdated is true.
-func (c consentCase) awaitNoticePeriod(dates procedure.Dates, isOutdated func() bool) {
+func (c consentCase) awaitNoticePeriod(dates voting.Dates, isOutdated func() bool) {
 	if !c.IsOver() {
 		_, basis := c.facts.Display()
 		c.AwaitClock(c.Deadlines().AddClock("notice", "表决公告", basis, dates.Notice, nil), isOutdated)
@@ -178,7 +179,7 @@ func (c consentCase) awaitNoticePeriod(dates procedure.Dates, isOutdated func() 
 // postponeUntilFrozen tells the voters and the organiser that voting cannot begin, and waits until the roll is frozen.
 // It then publishes new days, waits for the first of them and returns them. If isOutdated becomes true first, it
 // returns dates unchanged.
-func (c consentCase) postponeUntilFrozen(dates procedure.Dates, isOutdated func() bool) procedure.Dates {
+func (c consentCase) postponeUntilFrozen(dates voting.Dates, isOutdated func() bool) voting.Dates {
 	promised := polls.VotingDaysOf(dates)
 	c.Post(c.facts.PostponementNotice(promised.First))
 	c.Order("清册尚未确定，原定"+promised.First.Long()+"开始的表决已推迟。请办理「"+consent.RollObjections.Title+"」，确定清册",
@@ -190,7 +191,7 @@ func (c consentCase) postponeUntilFrozen(dates procedure.Dates, isOutdated func(
 	}
 
 	postponing := ballot.Postponing{Number: c.Filing().Case, Frozen: c.Now(), Promised: promised}
-	var later procedure.Dates
+	var later voting.Dates
 	c.Write("推迟表决", pollActivities.PostponePoll, &later, postponing)
 	if c.IsOver() {
 		return dates

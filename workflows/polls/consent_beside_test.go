@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/polls/ballot"
 	"gongzhi/internal/polls/consent"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
 	wt "gongzhi/workflows/workflowtest"
 )
 
@@ -44,7 +45,7 @@ func endOfDays(from calendar.Date, n int) calendar.Date { return workdayAfter(fr
 // weekScript is a residents' vote with a week of voting. After the filing, people act on working days only.
 func weekScript(filed calendar.Date) wt.Script {
 	freeze := workdayAfter(endOfDays(filed, 7))
-	week := procedure.VotingDays{First: freeze.AddDays(1), Last: freeze.AddDays(7)}
+	week := voting.VotingDays{First: freeze.AddDays(1), Last: freeze.AddDays(7)}
 	count := workdayAfter(week.Last)
 	final := workdayAfter(endOfDays(count, 7))
 	return wt.Script{
@@ -85,7 +86,7 @@ func requireWindow(t *testing.T, c *wt.Harness, first, last string) {
 	window := pollOf(c).window
 	require.Contains(t, pollOf(c).told, "open")
 	require.Equal(t, first, calendar.DateOf(window[0]).String())
-	require.Equal(t, last, calendar.DateOf(procedure.LastMoment(window[1])).String())
+	require.Equal(t, last, calendar.DateOf(voting.LastMoment(window[1])).String())
 }
 
 func TestConsent_AWeekOfVotingEndsWithin28DaysOfAnyWeekday(t *testing.T) {

@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/internal/polls/ballot"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
 	wt "gongzhi/workflows/workflowtest"
 )
 
@@ -44,7 +45,7 @@ func lateEntryScript() wt.Script {
 	s.State = procedure.Completed
 	s.Fake = &fakePoll{
 		paper:   true,
-		missing: map[procedure.Precondition][]string{procedure.OnSheets: {ballot.CodeWaiting}},
+		missing: map[procedure.Precondition][]string{voting.OnSheets: {ballot.CodeWaiting}},
 		tallies: []ballot.Tally{{Why: "还有 1 张"}, late},
 	}
 	return s.WithFacts("", map[string]any{"vote_only": true})
@@ -68,10 +69,10 @@ func TestConsent_TheCountWaitsForPaperBallots(t *testing.T) {
 		var o struct{ Stage, Subject string }
 		require.NoError(t, json.Unmarshal(e.Data, &o))
 		if e.Type == procedure.TaskOpened &&
-			slices.Contains([]string{procedure.SecondEntryStage, "count", "witness"}, o.Stage) {
+			slices.Contains([]string{voting.SecondEntryStage, "count", "witness"}, o.Stage) {
 			tasks = append(tasks, o.Stage+" "+o.Subject)
 		}
-		if e.Type == procedure.StageLeft && o.Stage == procedure.SecondEntryStage {
+		if e.Type == procedure.StageLeft && o.Stage == voting.SecondEntryStage {
 			left++
 		}
 	}
@@ -103,12 +104,12 @@ func TestConsent_TheSecondEntryGoesToAPersonOrTheStreet(t *testing.T) {
 	c := family.Perform(t, namedEntryScript())
 	var holders []string
 	for _, o := range wt.All[procedure.Opened](c, procedure.TaskOpened) {
-		if o.Stage == procedure.SecondEntryStage {
+		if o.Stage == voting.SecondEntryStage {
 			holders = append(holders, o.Holder.Unit+" "+o.Holder.User+string(o.Holder.Role))
 		}
 	}
 	require.Equal(t, []string{"0103 kong", "0103 yu", "XW-01 street.office"}, holders)
-	first := c.OpenedAt(procedure.SecondEntryStage, "")[0].Task
+	first := c.OpenedAt(voting.SecondEntryStage, "")[0].Task
 	require.Contains(t, wt.All[procedure.Dropped](c, procedure.TaskClosed),
 		procedure.Dropped{Task: first, Why: "该岗位已无待复录的表决票", Cause: procedure.DropUnneeded})
 }
@@ -118,7 +119,7 @@ func TestConsent_ASignalThatNoBallotWaitsLeavesLaterTasksUnchanged(t *testing.T)
 	plain := namedEntryScript()
 	signalled := wt.WithScenes(plain, awaitsEntry("2026-11-30 09:00", procedure.Holder{}))
 
-	want := family.PerformOnce(t, plain).OpenedAt(procedure.SecondEntryStage, "")
+	want := family.PerformOnce(t, plain).OpenedAt(voting.SecondEntryStage, "")
 	require.Len(t, want, 3)
-	require.Equal(t, want, family.Perform(t, signalled).OpenedAt(procedure.SecondEntryStage, ""))
+	require.Equal(t, want, family.Perform(t, signalled).OpenedAt(voting.SecondEntryStage, ""))
 }

@@ -7,6 +7,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/polls/consent"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/workflows/caserun"
 )
 
@@ -26,7 +27,7 @@ type rollState struct {
 func (c consentCase) publishRoll() *caserun.Clock {
 	span, basis := c.facts.RollDisplay()
 	clock := c.StartClock("roll", "清册公示", span, basis)
-	var head procedure.RollHead
+	var head voting.RollHead
 	c.Write("读取清册", pollActivities.RollHead, &head, c.Filing().Case)
 	if !c.IsOver() {
 		c.roll.shown = head.Version

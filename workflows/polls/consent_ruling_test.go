@@ -9,6 +9,7 @@ import (
 	"gongzhi/internal/polls/ballot"
 	"gongzhi/internal/polls/consent"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
 	wt "gongzhi/workflows/workflowtest"
 )
 
@@ -42,7 +43,7 @@ func standingScript() wt.Script {
 	s.Street = "XW-01"
 	s.Fake = &fakePoll{
 		tallies: []ballot.Tally{passedWithCalls(0, 0), passedWithCalls(8, 0), passedWithCalls(9, 1)},
-		missing: map[procedure.Precondition][]string{procedure.OnObjections: {ballot.CodeUpheld}},
+		missing: map[procedure.Precondition][]string{voting.OnObjections: {ballot.CodeUpheld}},
 	}
 	return s.WithFacts("", map[string]any{"affects_all": false})
 }

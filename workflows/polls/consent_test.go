@@ -12,6 +12,7 @@ import (
 	"gongzhi/internal/polls/ballot"
 	"gongzhi/internal/polls/consent"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/rules"
 	wt "gongzhi/workflows/workflowtest"
 )
@@ -165,7 +166,7 @@ func projectScript() wt.Script {
 
 	s.State = procedure.Completed
 	s.Fake = &fakePoll{
-		missing: map[procedure.Precondition][]string{procedure.OnShownRoll: {ballot.CodeObjection}},
+		missing: map[procedure.Precondition][]string{voting.OnShownRoll: {ballot.CodeObjection}},
 		tallies: []ballot.Tally{passed},
 	}
 	return s
@@ -193,8 +194,8 @@ func failedScript() wt.Script {
 		few:     1,
 		tallies: []ballot.Tally{failed},
 		missing: map[procedure.Precondition][]string{
-			procedure.OnShownRoll:  {ballot.CodeUncorrected},
-			procedure.OnObjections: {ballot.CodeObjection},
+			voting.OnShownRoll:  {ballot.CodeUncorrected},
+			voting.OnObjections: {ballot.CodeObjection},
 		},
 	}
 	return s
@@ -219,8 +220,8 @@ func correctedRollScript() wt.Script {
 	s.Fake = &fakePoll{
 		tallies: []ballot.Tally{passed},
 		missing: map[procedure.Precondition][]string{
-			procedure.OnRoll:      {ballot.CodeRoll},
-			procedure.OnShownRoll: {ballot.CodeShown},
+			voting.OnRoll:      {ballot.CodeRoll},
+			voting.OnShownRoll: {ballot.CodeShown},
 		},
 	}
 	return s
@@ -251,7 +252,7 @@ func liftScript() wt.Script {
 	s.State = procedure.Withdrawn
 	s.Fake = &fakePoll{
 		tallies: []ballot.Tally{passed},
-		missing: map[procedure.Precondition][]string{procedure.OnResult: {ballot.CodeResult}},
+		missing: map[procedure.Precondition][]string{voting.OnResult: {ballot.CodeResult}},
 	}
 	return s
 }

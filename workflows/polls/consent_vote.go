@@ -16,7 +16,7 @@ import (
 
 // announcedDates are the dates that the notice of a vote names.
 type announcedDates struct {
-	procedure.Dates
+	voting.Dates
 	isOpeningHeld bool // a correction was pending when voting should have begun
 }
 
@@ -45,7 +45,7 @@ func (c consentCase) collectBallots(dates *announcedDates) *ballot.Tally {
 
 // fixVoteDates computes the dates of a vote whose notice is published now, stores them with the poll, and returns them.
 // Unless promised is zero, the vote keeps that number of days.
-func (c consentCase) fixVoteDates(promised procedure.VotingDays) (d ballot.Dated) {
+func (c consentCase) fixVoteDates(promised voting.VotingDays) (d ballot.Dated) {
 	schedule, err := c.facts.Schedule(c.Filing().Figures)
 	c.Fail(err)
 	schedule.Days = promised
@@ -110,7 +110,7 @@ func (c consentCase) holdVote(v voteOptions) (entering bool) {
 
 	closes := clock.Deadline().Due
 	wait := procedure.Waiting{
-		What:         procedure.VotingClock,
+		What:         voting.VotingClock,
 		For:          "投票",
 		AwaitedParty: "表决人",
 		Outside:      true,
@@ -154,11 +154,11 @@ func (c consentCase) startVotingClock(v voteOptions) (*caserun.Clock, time.Time)
 	}
 
 	if v.dates.Voting.Due.After(c.Now()) {
-		return c.Deadlines().AddClock(procedure.VotingClock, "表决期", v.basis.Under(c.Filing().Sources, nil),
+		return c.Deadlines().AddClock(voting.VotingClock, "表决期", v.basis.Under(c.Filing().Sources, nil),
 			*v.dates.Voting, nil), v.dates.Notice.Due
 	}
 
-	clock := c.StartClock(procedure.VotingClock, "表决期", v.span, v.basis)
+	clock := c.StartClock(voting.VotingClock, "表决期", v.span, v.basis)
 	if clock != nil {
 		c.postNewVotingDays("公告的表决时间内未能开始表决", clock.Deadline().Day, v)
 	}
@@ -176,7 +176,7 @@ func (c consentCase) startPostponedClock(v voteOptions) (*caserun.Clock, time.Ti
 	}
 
 	basis := procedure.Basis{Text: "系统默认：表决推迟开始的，表决期不短于表决公告载明的天数", Tag: rules.Default}
-	clock := c.Deadlines().AddClock(procedure.VotingClock, "表决期", basis, end, nil)
+	clock := c.Deadlines().AddClock(voting.VotingClock, "表决期", basis, end, nil)
 	c.postNewVotingDays("表决未能按公告的时间开始", end.Day, v)
 	return clock, c.Now()
 }
@@ -211,7 +211,7 @@ func (c consentCase) extendVote(clock *caserun.Clock, closes time.Time, v voteOp
 
 // extendPoll has a poll that closes at the given moment take ballots for v.extension more days, and returns their end.
 func (c consentCase) extendPoll(closes time.Time, v voteOptions) calendar.Deadline {
-	end := c.DeadlineFrom(procedure.LastMoment(closes), "延长表决期", calendar.Period{N: v.extension, Unit: calendar.Day})
+	end := c.DeadlineFrom(voting.LastMoment(closes), "延长表决期", calendar.Period{N: v.extension, Unit: calendar.Day})
 	c.Write(
 		"延长表决期",
 		pollActivities.ExtendPoll,
@@ -223,7 +223,7 @@ func (c consentCase) extendPoll(closes time.Time, v voteOptions) calendar.Deadli
 
 // postExtension publishes that the vote goes on until closes.
 func (c consentCase) postExtension(closes time.Time, v voteOptions) {
-	last := calendar.DateOf(procedure.LastMoment(closes))
+	last := calendar.DateOf(voting.LastMoment(closes))
 	c.Post(procedure.Posted{
 		What:   consent.NoticeExtended,
 		Title:  c.facts.NoticeTitle(consent.NoticeExtended),

@@ -22,7 +22,7 @@ type fakePoll struct {
 	missing map[procedure.Precondition][]string // codes of what an answer is refused for, one try after the other
 	few     int                                 // how often too few take part when the window ends
 	tallies []ballot.Tally                      // one count after the other; the last one stays
-	days    procedure.VotingDays                // that the organiser has chosen
+	days    voting.VotingDays                // that the organiser has chosen
 	paper   bool                                // some ballots are on paper
 	told    []string
 	window  [2]time.Time
@@ -44,7 +44,7 @@ func (p *fakePoll) PreparePoll(_ context.Context, t ballot.Terms) error {
 }
 
 func (p *fakePoll) ReadyPoll(_ context.Context, r pollactivities.Answering) (procedure.BlockReason, error) {
-	if r.Stands == procedure.OnShownRoll && r.Shown.IsZero() {
+	if r.Stands == voting.OnShownRoll && r.Shown.IsZero() {
 		return procedure.BlockReason{}, errors.New("nobody says since when the roll is on display")
 	}
 	codes := p.missing[r.Stands]
@@ -55,8 +55,8 @@ func (p *fakePoll) ReadyPoll(_ context.Context, r pollactivities.Answering) (pro
 	return procedure.BlockReason{Code: codes[0], Why: "还缺：" + codes[0]}, nil
 }
 
-func (p *fakePoll) RollHead(context.Context, string) (procedure.RollHead, error) {
-	return procedure.RollHead{
+func (p *fakePoll) RollHead(context.Context, string) (voting.RollHead, error) {
+	return voting.RollHead{
 		Version:     1,
 		Fingerprint: "5f1e",
 		Voters:      87,
@@ -74,7 +74,7 @@ func (p *fakePoll) DatePoll(_ context.Context, r ballot.Dating) (ballot.Dated, e
 	return ballot.Dated{Dates: d, Disclosure: "依据面积合计可能推算出各户的表决意见。"}, p.tell("announce")
 }
 
-func (p *fakePoll) PostponePoll(_ context.Context, r ballot.Postponing) (procedure.Dates, error) {
+func (p *fakePoll) PostponePoll(_ context.Context, r ballot.Postponing) (voting.Dates, error) {
 	d := r.Dates(calendar.Official())
 	p.window = [2]time.Time{d.Notice.Due, d.Voting.Due}
 	return d, p.tell("postpone")

@@ -5,6 +5,7 @@ import (
 
 	"gongzhi/internal/polls/consent"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/gate"
 )
@@ -110,7 +111,7 @@ func (c consentCase) announceVote() *announcedDates {
 	}
 
 	span, basis := c.facts.Display()
-	d := c.fixVoteDates(procedure.VotingDays{})
+	d := c.fixVoteDates(voting.VotingDays{})
 	notice, err := c.facts.VoteNotice(d.Dates, c.roll.frozenOn, d.Disclosure)
 	c.Fail(err)
 	c.Show(notice, span, basis)

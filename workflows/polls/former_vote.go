@@ -3,7 +3,7 @@ package polls
 import (
 	"time"
 
-	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/workflows/caserun"
 )
 
@@ -12,7 +12,7 @@ import (
 
 // startUndatedClock is startVotingClock for a vote whose notice names no days: the window counts from now.
 func (c consentCase) startUndatedClock(v voteOptions) (*caserun.Clock, time.Time) {
-	clock := c.StartClock(procedure.VotingClock, "表决期", v.span, v.basis)
+	clock := c.StartClock(voting.VotingClock, "表决期", v.span, v.basis)
 	return clock, c.Now()
 }
 

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/workflows/caserun"
 )
 
@@ -74,12 +75,12 @@ func signalCausing(e procedure.Event) (name string, payloads []any) {
 			return procedure.RollSignal, []any{nil}
 		}
 	case procedure.TaskOpened:
-		if o := payload[procedure.Opened](e); o.Stage == procedure.SecondEntryStage && e.Command == "" {
+		if o := payload[procedure.Opened](e); o.Stage == voting.SecondEntryStage && e.Command == "" {
 			return procedure.SheetSignal, []any{o.Holder}
 		}
 	case procedure.StageLeft:
 		left := payload[procedure.Left](e)
-		if left.Stage == procedure.SecondEntryStage && left.Answer == procedure.NoAnswer {
+		if left.Stage == voting.SecondEntryStage && left.Answer == procedure.NoAnswer {
 			return procedure.SheetSignal, []any{procedure.Holder{}}
 		}
 	case procedure.ClockRedated:

@@ -11,6 +11,7 @@ import (
 
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/workflows/caserun"
 )
 
@@ -36,7 +37,7 @@ type Family struct {
 // BuiltIn is a built-in procedure.
 type BuiltIn struct {
 	Declare func() procedure.Procedure
-	Intake  procedure.Intake
+	Intake  hook.Intake
 	// SharedWaits names waits of another procedure with which this one shares amendments.
 	SharedWaits []string
 }
@@ -142,8 +143,8 @@ func (f *Family) definitionOf(filing procedure.Filing) (procedure.Procedure, boo
 	return p.Procedure, true
 }
 
-func (f *Family) intakes() map[procedure.Kind]procedure.Intake {
-	intakes := map[procedure.Kind]procedure.Intake{}
+func (f *Family) intakes() map[procedure.Kind]hook.Intake {
+	intakes := map[procedure.Kind]hook.Intake{}
 	for kind, b := range f.Procedures {
 		intakes[kind] = b.Intake
 	}

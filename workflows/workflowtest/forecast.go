@@ -12,12 +12,13 @@ import (
 
 	"gongzhi/activities"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/schedule"
 	"gongzhi/workflows/forecast"
 )
 
 // Foresee forecasts the rest of a case, as if only the first events of the harness had happened. lines is their number.
 func (f *Family) Foresee(ctx context.Context, c *Harness, filing procedure.Filing, lines int, now time.Time,
-	assumed ...procedure.Assumption) (procedure.Forecast, error) {
+	assumed ...schedule.Assumption) (schedule.Forecast, error) {
 	b := f.Procedures[filing.Kind]
 	return forecast.Of(ctx, forecast.Case{
 		Procedure: b.Declare(),
@@ -37,7 +38,7 @@ func (f *Family) Foresee(ctx context.Context, c *Harness, filing procedure.Filin
 }
 
 // ForecastText writes a forecast with one step on each line.
-func ForecastText(f procedure.Forecast) string {
+func ForecastText(f schedule.Forecast) string {
 	var b strings.Builder
 	for _, s := range f.Steps {
 		fmt.Fprintf(&b, "%s 至 %-10s %s", s.From, s.To, s.Title)

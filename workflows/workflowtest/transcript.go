@@ -13,6 +13,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/wording"
 )
 
 var update = flag.Bool("update", false, "write the golden transcripts anew")
@@ -72,7 +73,7 @@ func transcriptLine(e procedure.Event) string {
 		return "办结 " + Payload[procedure.Closed](e).Outcome.Result
 	case procedure.ChildOpened, procedure.ChildRefused, procedure.ChildEnded, procedure.AmendmentOpened,
 		procedure.CaseStopped:
-		text, _ := procedure.EventText(e)
+		text, _ := wording.EventText(e)
 		return text
 	case procedure.StageEntered, procedure.ClockStopped, procedure.WaitOpened, procedure.WaitClosed:
 		return ""

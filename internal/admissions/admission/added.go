@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 )
 
 // The joint meeting may add a community to the work. This file adapts the hearing and the decision to that, and
@@ -79,7 +80,7 @@ func isHearing(stage string) bool {
 }
 
 // warnOfObjections tells the joint meeting who has objected to the communities that it has added, and why.
-func (s State) warnOfObjections(b *procedure.Brief) {
+func (s State) warnOfObjections(b *hook.Brief) {
 	if !s.added.hasBegun {
 		return
 	}

@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/slicex"
 )
 
@@ -26,7 +27,7 @@ var (
 )
 
 // warnedStages shows the warnings about matches with the task lists and with other applications only at the stages
-// that judge them: see procedure.Intake.WarnsOnly.
+// that judge them: see hook.Intake.WarnsOnly.
 func warnedStages() map[string][]string {
 	judges := []string{FormalReview.Name, JointReview.Name, Decision.Name}
 	return map[string][]string{
@@ -50,7 +51,7 @@ func warnedStages() map[string][]string {
 // briefOfTask is brief with what a task must know of the terms of the work: the objections to an added community, the
 // conditions of a decision that was reconsidered, and the period of long-term work's amounts. An inquiry leads with the
 // complaint that it examines.
-func (i intake) briefOfTask(ctx context.Context, in procedure.Briefing) (procedure.Brief, error) {
+func (i intake) briefOfTask(ctx context.Context, in hook.Briefing) (hook.Brief, error) {
 	b, err := brief(ctx, in)
 	if err != nil {
 		return b, err
@@ -82,7 +83,7 @@ func (i intake) briefOfTask(ctx context.Context, in procedure.Briefing) (procedu
 
 // leadWithComplaint puts the complaint that an inquiry examines at the head of b, and the conditions of the admission
 // among its warnings.
-func (i intake) leadWithComplaint(ctx context.Context, in procedure.Briefing, b *procedure.Brief) error {
+func (i intake) leadWithComplaint(ctx context.Context, in hook.Briefing, b *hook.Brief) error {
 	events, err := i.Events(ctx, in.Number, 0, 0) // those of the briefing end where the work begins
 	if err != nil {
 		return err
@@ -138,7 +139,7 @@ func listUnexaminedComplaints(events []procedure.Event) ([]procedure.Event, erro
 
 // brief returns the condition on which the joint meeting has admitted the work, which binds every later task. It also
 // says when an emergency lapses, and tells the meeting who has not answered the joint review.
-func brief(_ context.Context, in procedure.Briefing) (b procedure.Brief, err error) {
+func brief(_ context.Context, in hook.Briefing) (b hook.Brief, err error) {
 	var h procedure.History
 	if err := h.Fold(in.Events, nil); err != nil {
 		return b, err
@@ -167,7 +168,7 @@ func brief(_ context.Context, in procedure.Briefing) (b procedure.Brief, err err
 }
 
 // warnOfSilence names the members whose last task in the joint review has ended without an answer.
-func warnOfSilence(b *procedure.Brief, h procedure.History, events []procedure.Event) error {
+func warnOfSilence(b *hook.Brief, h procedure.History, events []procedure.Event) error {
 	words, err := describeSilentTasks(events)
 	if err != nil {
 		return err
@@ -236,7 +237,7 @@ func describeSilentTasks(events []procedure.Event) (map[string]string, error) {
 }
 
 // warnOfLapse says on which day an emergency lapses, or that it has lapsed.
-func warnOfLapse(b *procedure.Brief, events []procedure.Event) error {
+func warnOfLapse(b *hook.Brief, events []procedure.Event) error {
 	changes := []procedure.EventType{
 		procedure.ClockStarted, procedure.ClockPaused, procedure.ClockResumed, procedure.ClockRedated,
 		procedure.ClockStopped,

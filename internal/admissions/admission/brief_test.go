@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/slicex"
 )
 
@@ -45,7 +46,7 @@ func TestAnInquiryLeadsWithTheComplaintOfItsRound(t *testing.T) {
 		complaint("北辰社区", "要求周末值班"), complaint("槐荫社区", "要求另建台账"), inquiry(2),
 	}}
 
-	in := procedure.Briefing{Stage: Inquiry.Name, Events: decided}
+	in := hook.Briefing{Stage: Inquiry.Name, Events: decided}
 	in.IsHidden = func(procedure.Event) bool { return false }
 	b, err := intake{reads}.briefOfTask(t.Context(), in)
 	require.NoError(t, err)
@@ -81,7 +82,7 @@ func TestEachSilentMemberHasItsOwnWord(t *testing.T) {
 		add(procedure.TaskClosed, procedure.Dropped{Task: unit, Cause: procedure.DropSilent})
 	}
 
-	var b procedure.Brief
+	var b hook.Brief
 	require.NoError(t, warnOfSilence(&b, h, events))
 
 	require.Equal(t, "评估会审中，甲、丙逾期未反馈，乙未反馈，不视为同意", b.Findings[0].Message)

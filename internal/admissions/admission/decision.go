@@ -11,6 +11,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/slicex"
 )
 
@@ -94,22 +95,22 @@ func countMissing(some, others []string) int {
 // the negative list.
 func (i intake) checkDecision(
 	ctx context.Context, form Form, raw []byte, who procedure.Filer, today calendar.Date,
-) (procedure.Check, error) {
+) (hook.Check, error) {
 	applied, err := i.loadAppliedScope(ctx, who.Case)
 	if err != nil {
-		return procedure.Check{}, err
+		return hook.Check{}, err
 	}
 
 	_, reviewed, err := i.loadFiledForm(ctx, who.Case)
 	if err != nil {
-		return procedure.Check{}, err
+		return hook.Check{}, err
 	}
 
 	// A community that an earlier decision has added has been heard, and a merged one may be named by its successor.
 	heard := slices.Concat(applied.Communities, reviewed.Communities)
 	successors, err := i.Successors(ctx, heard...)
 	if err != nil {
-		return procedure.Check{}, err
+		return hook.Check{}, err
 	}
 	for _, code := range slices.Concat(heard, successors) {
 		if slices.Contains(form.Communities, code) && !slices.Contains(applied.Communities, code) {
@@ -118,9 +119,9 @@ func (i intake) checkDecision(
 	}
 
 	reports := proposeReportsAfter(reviewed.Reports, form, today)
-	check := procedure.Check{
+	check := hook.Check{
 		Findings: CheckDecision(form, applied, today),
-		Money:    &procedure.Money{PerCommunityFen: form.Fen, TotalFen: form.Money()},
+		Money:    &hook.Money{PerCommunityFen: form.Fen, TotalFen: form.Money()},
 		Proposed: map[string]any{"reports": reports},
 	}
 	hasExpired := !applied.Urgent && !applied.End.IsZero() && today.After(applied.End)

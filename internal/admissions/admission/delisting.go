@@ -5,13 +5,14 @@ import (
 	"slices"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/slicex"
 	"gongzhi/rules"
 )
 
 // findAnyDebt returns what an interrupted case still owes: the payment for an emergency, or else a payment that was due
 // when the case ended because its work had left the list.
-func (i intake) findAnyDebt(ctx context.Context, end procedure.Interruption) (*procedure.Debt, error) {
+func (i intake) findAnyDebt(ctx context.Context, end hook.Interruption) (*hook.Debt, error) {
 	debt, err := i.FindDebt(ctx, end)
 	wasUnpaid := end.Cause == procedure.Delisted && slices.Contains(end.Dropped, Funding.Name)
 	if debt != nil || err != nil || !wasUnpaid {
@@ -28,7 +29,7 @@ func (i intake) findAnyDebt(ctx context.Context, end procedure.Interruption) (*p
 		return nil, err
 	}
 
-	return &procedure.Debt{
+	return &hook.Debt{
 		Title:     "结清已到期的经费",
 		Note:      "事项已移出清单，每社区 " + rules.Yuan(form.Fen) + " 元的经费已到期且未拨清；社区已开展工作的，请据实拨付",
 		Role:      Funding.Seat.Role,

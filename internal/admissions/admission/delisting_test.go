@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 )
 
 func TestAPaymentThatWasDueStaysOwedWhenTheWorkLeavesTheList(t *testing.T) {
@@ -26,7 +27,7 @@ func TestAPaymentThatWasDueStaysOwedWhenTheWorkLeavesTheList(t *testing.T) {
 		form.Start, form.Fen = day(row.start), row.fen
 		r := records{cases: []procedure.Filed{filed("1", procedure.Terminated, form)}}
 
-		debt, err := Intake(r).FindDebt(t.Context(), procedure.Interruption{
+		debt, err := Intake(r).FindDebt(t.Context(), hook.Interruption{
 			Case:    "1",
 			Day:     day("2026-11-10"),
 			Dropped: []string{row.open},

@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/rules"
 )
 
@@ -73,7 +74,7 @@ func AfterWork(s procedure.Stage) procedure.Stage {
 
 // FindDebt returns the payment for emergency work that had begun when its case ended, unless every community has
 // answered that it is owed nothing more. Only a termination leaves such a debt, or a withdrawal in an earlier release.
-func (i intake) FindDebt(ctx context.Context, end procedure.Interruption) (*procedure.Debt, error) {
+func (i intake) FindDebt(ctx context.Context, end hook.Interruption) (*hook.Debt, error) {
 	_, form, err := i.loadFiledForm(ctx, end.Case)
 	if err != nil || !form.Urgent || form.Fen == 0 || form.Start.After(end.Day) {
 		return nil, err
@@ -89,7 +90,7 @@ func (i intake) FindDebt(ctx context.Context, end procedure.Interruption) (*proc
 		return nil, nil
 	}
 
-	return &procedure.Debt{
+	return &hook.Debt{
 		Title:       "结清先行工作的经费",
 		Note:        "申请经费为每社区" + rules.Yuan(form.Fen) + "元；已开展工作但未收到经费的，据实拨付",
 		Role:        Funding.Seat.Role,

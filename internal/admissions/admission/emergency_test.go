@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/test/findingtest"
 )
 
@@ -60,7 +61,7 @@ func TestAnInterruptedCaseOwesOnlyForEmergencyWorkThatHasBegun(t *testing.T) {
 		form.Urgent, form.Fen = row.urgent, row.fen
 		r := records{cases: []procedure.Filed{filed("1", procedure.Terminated, form)}}
 
-		debt, err := Intake(r).FindDebt(t.Context(), procedure.Interruption{Case: "1", Day: day("2026-11-10")})
+		debt, err := Intake(r).FindDebt(t.Context(), hook.Interruption{Case: "1", Day: day("2026-11-10")})
 
 		require.NoError(t, err, name)
 		require.Equal(t, row.owes, debt != nil, name)
@@ -90,7 +91,7 @@ func TestEmergencyWorkIsOwedUntilTheLastCommunityHasConfirmed(t *testing.T) {
 		},
 	}
 	for open, owes := range map[string]bool{Funding.Name: true, Handover.Name: true, Publication.Name: false} {
-		debt, err := Intake(r).FindDebt(t.Context(), procedure.Interruption{
+		debt, err := Intake(r).FindDebt(t.Context(), hook.Interruption{
 			Case:    "1",
 			Day:     day(today),
 			Dropped: []string{open},
@@ -112,7 +113,7 @@ func TestAnEmergencyLapsesOnlyIfItsClockRunsOut(t *testing.T) {
 		for _, change := range changes {
 			events = append(events, procedure.NewEvent(change, day(on).Start(), procedure.SystemEngine, "", clock))
 		}
-		var b procedure.Brief
+		var b hook.Brief
 		require.NoError(t, warnOfLapse(&b, events))
 		return b.Findings
 	}
@@ -136,7 +137,7 @@ func TestAWithdrawnEmergencyThatHasClosedItselfOwesNothing(t *testing.T) {
 			},
 		}
 
-		end := procedure.Interruption{Case: "1", Day: day(today), Dropped: []string{Funding.Name}}
+		end := hook.Interruption{Case: "1", Day: day(today), Dropped: []string{Funding.Name}}
 		debt, err := Intake(r).FindDebt(t.Context(), end)
 
 		require.NoError(t, err)

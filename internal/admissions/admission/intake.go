@@ -8,6 +8,8 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
+	"gongzhi/internal/procedure/worklist"
 )
 
 // intake validates a department's applications to give work to communities. It also previews how the district's task
@@ -16,11 +18,11 @@ type intake struct{ procedure.Reads }
 
 // Intake returns the functions that validate and file applications, and that derive their entries on
 // the district's list.
-func Intake(r procedure.Reads) procedure.Intake {
+func Intake(r procedure.Reads) hook.Intake {
 	i := intake{r}
-	return procedure.Intake{
+	return hook.Intake{
 		Check:          i.Check,
-		File:           procedure.FileParsed(Parse, i.File),
+		File:           hook.FileParsed(Parse, i.File),
 		Alike:          i.Alike,
 		RefusedAnswers: i.RefusedAnswers,
 		Publishes:      i.Publishes,
@@ -38,10 +40,10 @@ func Intake(r procedure.Reads) procedure.Intake {
 
 // Check validates an application, or the joint meeting's changes to it. For an application it also returns the matches
 // on the lists, the funds and the timetable, and fills in "reapplies" if the form repeats a rejected application.
-func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
+func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (hook.Check, error) {
 	form, err := Parse(raw)
 	if err != nil {
-		return procedure.Check{}, err
+		return hook.Check{}, err
 	}
 	if who.Stage == Decision.Name {
 		return i.checkDecision(ctx, form, raw, who, calendar.DateOf(now))
@@ -49,17 +51,17 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 
 	c, err := i.loadContext(ctx, form, who, now)
 	if err != nil {
-		return procedure.Check{}, err
+		return hook.Check{}, err
 	}
 	if c.Running, err = i.findRunningDuplicates(ctx, who.District, form); err != nil {
-		return procedure.Check{}, err
+		return hook.Check{}, err
 	}
 
 	c.Running = slices.DeleteFunc(c.Running, func(r Running) bool { return r.Number == who.Case })
 	var derived map[string]any
 	if who.Case == "" && form.Reapplies == "" {
 		if form.Reapplies, err = i.deriveReapplication(ctx, form, who, c); err != nil {
-			return procedure.Check{}, err
+			return hook.Check{}, err
 		}
 		if form.Reapplies != "" {
 			derived = map[string]any{"reapplies": form.Reapplies}
@@ -67,19 +69,19 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	}
 
 	if c.Earlier, err = i.loadEarlierCases(ctx, form, who); err != nil {
-		return procedure.Check{}, err
+		return hook.Check{}, err
 	}
 
-	check := procedure.Check{
+	check := hook.Check{
 		Findings: append(Check(form, c), requireFunds(raw)...),
 		Hits:     procedure.Hits(c.Items, form.Text()),
-		Money:    &procedure.Money{PerCommunityFen: form.Fen, TotalFen: form.Money()},
+		Money:    &hook.Money{PerCommunityFen: form.Fen, TotalFen: form.Money()},
 		Derived:  derived,
 		Proposed: proposeExit(form),
 	}
 	if who.Case == "" {
 		if err := i.proposeApplicant(ctx, who, check.Proposed); err != nil {
-			return procedure.Check{}, err
+			return hook.Check{}, err
 		}
 	}
 	hasEnded := !form.End.IsZero() && form.End.Before(c.Today)
@@ -150,7 +152,7 @@ func (i intake) loadContext(ctx context.Context, form Form, who procedure.Filer,
 		return isOwn
 	})
 	c.Items, c.NoList = list.ItemsOn(c.Today), !list.IsImported
-	if c.Uncovered, err = procedure.UnboundCommunities(
+	if c.Uncovered, err = worklist.UnboundCommunities(
 		ctx,
 		list,
 		i,
@@ -178,7 +180,7 @@ func requireFunds(raw []byte) (found procedure.Findings) {
 }
 
 // loadEarlierCases returns, by number, the applicant's own admission cases that f renews or reapplies for. For a
-// reapplication it also takes an optimistic lock on the unit (procedure.ClaimUnit).
+// reapplication it also takes an optimistic lock on the unit (claims.ClaimUnit).
 func (i intake) loadEarlierCases(ctx context.Context, f Form, who procedure.Filer) (map[string]Earlier, error) {
 	found := map[string]Earlier{}
 	for _, number := range []string{f.Renews, f.Reapplies} {
@@ -251,16 +253,16 @@ func (i intake) findRunningDuplicates(ctx context.Context, district string, f Fo
 
 // Alike returns up to maxAlike other open applications for the same work as a case, except those that renew it
 // or that it renews.
-func (i intake) Alike(ctx context.Context, number string) ([]procedure.AlikeCase, error) {
+func (i intake) Alike(ctx context.Context, number string) ([]hook.AlikeCase, error) {
 	kase, form, err := i.loadFiledForm(ctx, number)
 	if err != nil {
 		return nil, err
 	}
 	running, err := i.findRunningDuplicates(ctx, kase.District, form)
-	var out []procedure.AlikeCase
+	var out []hook.AlikeCase
 	for _, r := range running {
 		if r.Number != number && r.Number != form.Renews && r.Form.Renews != number {
-			out = append(out, procedure.AlikeCase{Number: r.Number, UnitName: r.Department, State: r.State})
+			out = append(out, hook.AlikeCase{Number: r.Number, UnitName: r.Department, State: r.State})
 		}
 	}
 	return out, err
@@ -278,36 +280,36 @@ func (i intake) loadFiledForm(ctx context.Context, number string) (procedure.Fil
 
 // Publishes returns a preview of the list entry that a case will add, with the conditions set so far; it publishes
 // nothing. The preview is empty unless the case still awaits approval: work in execution is listed already.
-func (i intake) Publishes(ctx context.Context, number string, today calendar.Date) (procedure.ListPreview, error) {
+func (i intake) Publishes(ctx context.Context, number string, today calendar.Date) (worklist.ListPreview, error) {
 	kase, form, err := i.loadFiledForm(ctx, number)
 	if err != nil || kase.State != procedure.Running {
-		return procedure.ListPreview{Changes: []procedure.ItemChange{}}, err
+		return worklist.ListPreview{Changes: []worklist.ItemChange{}}, err
 	}
 
 	s, err := procedure.ReadState(ctx, i, number, Fold)
 	if err != nil {
-		return procedure.ListPreview{}, err
+		return worklist.ListPreview{}, err
 	}
 	units, err := i.Successors(ctx, append([]string{kase.Unit}, form.Communities...)...)
 	if err != nil {
-		return procedure.ListPreview{}, err
+		return worklist.ListPreview{}, err
 	}
 
 	names, err := i.UnitNames(ctx, units...)
 	if err != nil {
-		return procedure.ListPreview{}, err
+		return worklist.ListPreview{}, err
 	}
 	form.Start = s.expectedFirstDay(form, today)
 	work := form.Work(names[1:], s.Conditions())
 	item := work.ApplyTo(form.Facts(names[0]).Item(number))
-	view := procedure.PreviewList(procedure.ListReason("add", work.Title, work.Conditions != ""),
+	view := worklist.PreviewList(worklist.ListReason("add", work.Title, work.Conditions != ""),
 		work.Describe().String())
-	view.Changes = append(view.Changes, procedure.ItemChange{Op: "add", New: &item})
+	view.Changes = append(view.Changes, worklist.ItemChange{Op: "add", New: &item})
 	return view, nil
 }
 
-// markNotices implements procedure.Intake.MarkNotices. Work whose admission is revoked has left the list.
-func markNotices(b *procedure.NoticeBoard) error {
+// markNotices implements hook.Intake.MarkNotices. Work whose admission is revoked has left the list.
+func markNotices(b *hook.NoticeBoard) error {
 	b.IsCalledOff = b.IsCalledOff || b.HasEndedAs(procedure.Revoked)
 	return nil
 }

@@ -14,6 +14,9 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
+	"gongzhi/internal/procedure/schedule"
+	"gongzhi/internal/procedure/worklist"
 	"gongzhi/internal/slicex"
 )
 
@@ -119,7 +122,7 @@ func filed(number string, state procedure.CaseState, f Form) procedure.Filed {
 	return procedure.Filed{Number: number, Kind: Kind, Unit: "CG", UnitName: "区城管局", State: state, Form: encode(f)}
 }
 
-func (r records) check(t *testing.T, form []byte, who procedure.Filer) procedure.Check {
+func (r records) check(t *testing.T, form []byte, who procedure.Filer) hook.Check {
 	t.Helper()
 	check, err := Intake(r).Check(t.Context(), form, who, day(today).Start())
 	require.NoError(t, err)
@@ -133,9 +136,9 @@ func TestTheTimetableCountsTheDecisionFromTheAcceptanceAndFundsBeforeTheStart(t 
 	require.Equal(t, []string{
 		"formal-review 2026-11-05", "street-hearing 2026-11-12", "community-hearing 2026-11-12",
 		"joint-review 2026-11-23", "decision 2026-11-26", "publication 2026-12-03", "funding 2026-12-14",
-	}, slicex.Map(check.Plan, func(s procedure.PlanStep) string { return s.Stage + " " + s.DueDay }))
+	}, slicex.Map(check.Plan, func(s schedule.PlanStep) string { return s.Stage + " " + s.DueDay }))
 	require.Equal(t, []string{"0101"}, check.Plan[2].Who, "an unknown community is not heard")
-	require.Equal(t, &procedure.Money{PerCommunityFen: 1200_00, TotalFen: 2400_00}, check.Money)
+	require.Equal(t, &hook.Money{PerCommunityFen: 1200_00, TotalFen: 2400_00}, check.Money)
 	require.Nil(t, check.Derived)
 	require.Empty(t, records{}.check(t, without(t, form, "start"), clerk()).Plan[6].DueDay)
 }
@@ -204,7 +207,7 @@ func TestAlikeCasesAreOpenOnesForTheSameWorkExceptRenewals(t *testing.T) {
 	}
 	alike, err := Intake(r).Alike(t.Context(), "own")
 	require.NoError(t, err)
-	require.Equal(t, []procedure.AlikeCase{{Number: "same", UnitName: "区城管局", State: procedure.Executing}}, alike)
+	require.Equal(t, []hook.AlikeCase{{Number: "same", UnitName: "区城管局", State: procedure.Executing}}, alike)
 
 	for n := range 21 {
 		r.cases = append(r.cases, filed(fmt.Sprint(n), procedure.Running, application()))
@@ -222,7 +225,7 @@ func TestThePreviewOfTheListHasTheConditionsUntilTheWorkIsListed(t *testing.T) {
 			filed("ZR-2", procedure.Executing, application()),
 		},
 	}
-	preview := func(number string) procedure.ListPreview {
+	preview := func(number string) worklist.ListPreview {
 		view, err := Intake(r).Publishes(t.Context(), number, day("2026-11-10"))
 		require.NoError(t, err)
 		return view
@@ -244,7 +247,7 @@ func TestThePreviewOfTheListHasTheConditionsUntilTheWorkIsListed(t *testing.T) {
 		Conditions:  "只在工作日\n每社区工作量 5 人·天",
 		Communities: []string{"单位0101", "单位0102"},
 	}
-	require.Equal(t, []procedure.ItemChange{{Op: "add", New: &want}}, preview("ZR-1").Changes)
+	require.Equal(t, []worklist.ItemChange{{Op: "add", New: &want}}, preview("ZR-1").Changes)
 	require.Contains(t, preview("ZR-1").Text, "。附条件准入：协助燃气安全入户宣传。")
 
 	work, err := Intake(r).ListEntry(encode(application()), r.events, func(codes []string) ([]string, error) {

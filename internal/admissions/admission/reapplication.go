@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/claims"
 	"gongzhi/rules/identity"
 )
 
@@ -156,7 +157,7 @@ func (i intake) findRejected(ctx context.Context, f Form, who procedure.Filer) (
 func (i intake) claimAndLoadReappliedCase(
 	ctx context.Context, named procedure.Filed, who procedure.Filer,
 ) (Earlier, error) {
-	if err := procedure.ClaimUnit(ctx, Kind, named.Unit); err != nil {
+	if err := claims.ClaimUnit(ctx, Kind, named.Unit); err != nil {
 		return Earlier{}, err
 	}
 

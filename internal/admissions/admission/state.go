@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/plaintext"
 	"gongzhi/internal/slicex"
 )
 
@@ -103,5 +104,5 @@ func (s State) Conditions() string {
 // rejectionReason returns the beginning of the opinion with which the joint meeting rejected the case.
 func (s State) rejectionReason() string {
 	reason := strings.TrimRight(strings.Join(strings.Fields(s.rejection), " "), "。")
-	return procedure.Excerpt(reason, reasonLength)
+	return plaintext.Excerpt(reason, reasonLength)
 }

@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 )
 
 func TestTheAppliedScopeFollowsTheApplicantAndNotTheMeeting(t *testing.T) {
@@ -86,13 +87,13 @@ func TestLaterTasksShowTheConditionOfAFinishedDecision(t *testing.T) {
 
 	for name, c := range map[string]struct {
 		events []procedure.Event
-		want   procedure.Brief
+		want   hook.Brief
 	}{
-		"with a condition": {decided(procedure.AgreeIf), procedure.Brief{Headline: "联席会议议定的准入条件", Note: "只在工作日"}},
-		"without one":      {decided(procedure.Agree), procedure.Brief{}},
-		"deciding again":   {slices.Concat(decided(procedure.AgreeIf), []procedure.Event{entered}), procedure.Brief{}},
+		"with a condition": {decided(procedure.AgreeIf), hook.Brief{Headline: "联席会议议定的准入条件", Note: "只在工作日"}},
+		"without one":      {decided(procedure.Agree), hook.Brief{}},
+		"deciding again":   {slices.Concat(decided(procedure.AgreeIf), []procedure.Event{entered}), hook.Brief{}},
 	} {
-		got, err := brief(t.Context(), procedure.Briefing{Events: c.events})
+		got, err := brief(t.Context(), hook.Briefing{Events: c.events})
 		require.NoError(t, err, name)
 		require.Equal(t, c.want, got, name)
 	}

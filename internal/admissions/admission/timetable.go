@@ -7,18 +7,19 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/schedule"
 )
 
 // planTimetable returns the expected due days of an application for admission that is filed now. It covers the stages
 // up to the funding, and assumes that each uses its full period.
 func (i intake) planTimetable(
 	ctx context.Context, f Form, who procedure.Filer, context Context, now time.Time,
-) ([]procedure.PlanStep, error) {
+) ([]schedule.PlanStep, error) {
 	chosen := slices.DeleteFunc(slices.Clone(f.Communities), func(code string) bool {
 		return !slices.Contains(context.Communities, code)
 	})
 
-	timetable := procedure.Timetable{
+	timetable := schedule.Timetable{
 		Seats:       i,
 		Calendar:    context.Calendar,
 		Who:         who,

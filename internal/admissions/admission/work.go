@@ -5,6 +5,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/worklist"
 )
 
 // This file converts an admitted application into the description of its work, and into its entry on the district's
@@ -12,14 +13,14 @@ import (
 
 // Work returns the form's content and period as a Work, with the given community names and the joint meeting's
 // conditions. The workload is one of the conditions, since the meeting may have changed it.
-func (f Form) Work(communities []string, conditions string) procedure.Work {
+func (f Form) Work(communities []string, conditions string) worklist.Work {
 	if conditions != "" {
 		conditions += fmt.Sprintf("\n每社区工作量 %d 人·天", f.PersonDays)
 		if f.Term == LongTerm {
 			conditions += "（整个执行期的合计）"
 		}
 	}
-	w := procedure.Work{
+	w := worklist.Work{
 		Title:       f.Title,
 		Content:     f.Content,
 		Conditions:  conditions,
@@ -53,7 +54,7 @@ func (f Facts) Item(number string) procedure.ListItem {
 // unit codes to names.
 func (intake) ListEntry(
 	form []byte, answers []procedure.Event, names func([]string) ([]string, error),
-) (*procedure.Work, error) {
+) (*worklist.Work, error) {
 	f, err := Parse(form)
 	if err != nil {
 		return nil, nil // a form of another shape: the list says what the workflow knows

@@ -5,6 +5,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/rules"
 )
 
@@ -12,15 +13,15 @@ import (
 // have been imported or edited since the refusal was filed.
 
 // warnedStages keeps from every task the warnings about the lists that the filer has got. Brief replaces them.
-func warnedStages() procedure.WarnedStages {
-	warned := procedure.WarnedStages{}
+func warnedStages() hook.WarnedStages {
+	warned := hook.WarnedStages{}
 	warned.Limit(nil, "refusal.list", "refusal.no_list", "refusal.listed", "refusal.near_negative", "refusal.not_found")
 	return warned
 }
 
 // Brief compares the work with the present lists. An item's first and last days are compared with the day of the
 // refusal.
-func (i intake) Brief(ctx context.Context, in procedure.Briefing) (b procedure.Brief, _ error) {
+func (i intake) Brief(ctx context.Context, in hook.Briefing) (b hook.Brief, _ error) {
 	isJudging := in.Stage == Response.Name || in.Stage == Ruling.Name
 	if !isJudging || len(in.Events) == 0 {
 		return b, nil

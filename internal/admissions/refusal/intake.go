@@ -9,6 +9,9 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
+	"gongzhi/internal/procedure/plaintext"
+	"gongzhi/internal/procedure/worklist"
 	"gongzhi/internal/slicex"
 	"gongzhi/rules"
 )
@@ -19,13 +22,13 @@ import (
 type intake struct{ procedure.Reads }
 
 // Intake returns the functions that validate and file refusals.
-func Intake(r procedure.Reads) procedure.Intake {
+func Intake(r procedure.Reads) hook.Intake {
 	i := intake{r}
-	return procedure.Intake{
-		Check:       procedure.CheckParsed(Parse, i.Check),
-		File:        procedure.FileParsed(Parse, i.File),
+	return hook.Intake{
+		Check:       hook.CheckParsed(Parse, i.Check),
+		File:        hook.FileParsed(Parse, i.File),
 		Corrections: corrections(),
-		DraftNotice: procedure.DraftParsed(Facts.draftReceipt),
+		DraftNotice: hook.DraftParsed(Facts.draftReceipt),
 		Matter:      describeMatter,
 		Parties:     findParties,
 		Brief:       i.Brief,
@@ -35,26 +38,26 @@ func Intake(r procedure.Reads) procedure.Intake {
 
 // Check validates a refusal against the district's lists, returns the matching items, and proposes the
 // date and the reason.
-func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
+func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (hook.Check, error) {
 	today := calendar.DateOf(now)
 	items, elsewhere, err := i.loadItems(ctx, who, form.Matter, today)
 	if err != nil {
-		return procedure.Check{}, err
+		return hook.Check{}, err
 	}
 
 	assigners, err := i.UnitsAt(ctx, who.District, procedure.Department)
 	if err != nil {
-		return procedure.Check{}, err
+		return hook.Check{}, err
 	}
 	isByStreet, err := i.isOwnStreet(ctx, who, form.Department)
 	if err != nil {
-		return procedure.Check{}, err
+		return hook.Check{}, err
 	}
 	if isByStreet {
 		assigners = append(assigners, form.Department)
 	}
 
-	check := procedure.Check{
+	check := hook.Check{
 		Findings: Check(form, today, assigners, items),
 		Hits:     procedure.Hits(items, form.Matter),
 		Proposed: map[string]any{},
@@ -71,7 +74,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 
 	emergencies, err := i.warnOfEmergencies(ctx, who, form.Matter, today)
 	if err != nil {
-		return procedure.Check{}, err
+		return hook.Check{}, err
 	}
 	check.Findings = append(check.Findings, emergencies...)
 
@@ -98,7 +101,7 @@ func (i intake) warnOfEmergencies(
 	if strings.TrimSpace(matter) == "" {
 		return nil, nil
 	}
-	all, err := procedure.FindEmergencyWork(ctx, i, who.District, today, matter)
+	all, err := worklist.FindEmergencyWork(ctx, i, who.District, today, matter)
 	if err != nil {
 		return nil, err
 	}
@@ -142,7 +145,7 @@ func (i intake) loadItems(
 	if !list.IsImported || err != nil {
 		return nil, nil, err
 	}
-	uncovered, err := procedure.UnboundCommunities(ctx, list, i, today, matter, []string{who.Actor.Unit})
+	uncovered, err := worklist.UnboundCommunities(ctx, list, i, today, matter, []string{who.Actor.Unit})
 	isCleared := isAdmittedWork(list, matter, today)
 	items = slices.DeleteFunc(list.ItemsOn(today), func(item rules.Item) bool {
 		_, other := uncovered[item.No]
@@ -184,7 +187,7 @@ func (i intake) File(
 		return procedure.Filing{}, "", err
 	}
 
-	title := procedure.Excerpt("拒绝："+form.Matter, 60)
+	title := plaintext.Excerpt("拒绝："+form.Matter, 60)
 	filing, err := Procedure().File(who, Facts{
 		Version:    form.Version,
 		Title:      title,

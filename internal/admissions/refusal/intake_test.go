@@ -10,6 +10,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/slicex"
 )
 
@@ -73,7 +74,7 @@ func refusalDay() calendar.Date {
 }
 
 // refuse returns the check of a community's refusal in district, and the text of its receipt.
-func refuse(t *testing.T, community, matter string, reason Reason) (procedure.Check, string) {
+func refuse(t *testing.T, community, matter string, reason Reason) (hook.Check, string) {
 	t.Helper()
 	form := Form{Version: versions.Latest(), Matter: matter, Department: "XW-TJJ", Reason: reason}
 	who := procedure.Filer{Actor: procedure.Actor{Unit: community}}
@@ -87,7 +88,7 @@ func refuse(t *testing.T, community, matter string, reason Reason) (procedure.Ch
 	return check, facts.Receipt
 }
 
-func listCodes(check procedure.Check) []string {
+func listCodes(check hook.Check) []string {
 	return slicex.Map(check.Findings, func(f procedure.Finding) string { return string(f.Level) + " " + f.Code })
 }
 

@@ -9,6 +9,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/schedule"
 	"gongzhi/rules"
 )
 
@@ -28,7 +29,7 @@ type editor struct {
 	proof struct {
 		Flaws []flow.Flaw
 		Ways  []string
-		Diary []procedure.DiaryLine
+		Diary []schedule.DiaryLine
 	}
 }
 

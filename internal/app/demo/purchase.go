@@ -10,6 +10,8 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/apiclient"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
+	"gongzhi/internal/procedure/schedule"
 	"gongzhi/internal/purchases"
 	"gongzhi/internal/purchases/planning"
 	"gongzhi/internal/purchases/purchase"
@@ -101,10 +103,10 @@ func (b *buyer) answerAndAttach(login, stage string, answer procedure.Answer, op
 }
 
 // getSchedule fetches the dates of the current purchase, by DayStep.Key.
-func (b *buyer) getSchedule() (map[string]procedure.DayStep, error) {
-	var plan struct{ Line []procedure.DayStep }
+func (b *buyer) getSchedule() (map[string]schedule.DayStep, error) {
+	var plan struct{ Line []schedule.DayStep }
 	err := b.get(buyerLogin, "/cases/"+b.number+"/days", &plan)
-	return slicex.Index(plan.Line, func(s procedure.DayStep) (string, procedure.DayStep) { return s.Key, s }), err
+	return slicex.Index(plan.Line, func(s schedule.DayStep) (string, schedule.DayStep) { return s.Key, s }), err
 }
 
 // advanceToDueDay checks that a stage's task is due on day, and advances the clock to it.
@@ -332,7 +334,7 @@ func (b *buyer) expectLateComplaintNoticed() error {
 		Points:    "不服质疑答复。",
 	}
 
-	var check procedure.Check
+	var check hook.Check
 	path := "/procedures/" + string(purchase.Complaint) + "/check"
 	if err := b.post(financeLogin, path, map[string]any{"form": letter}, &check); err != nil {
 		return err

@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/wording"
 	"gongzhi/internal/record"
 	"gongzhi/rules"
 )
@@ -93,7 +94,7 @@ func (p Planner) WaitItem(c record.Case, w record.Wait) Item {
 	item := newCaseItem(c, Wait, w.Since)
 	item.Cause = "wait/" + c.Number + "/" + w.Wait
 	item.Stage = w.Wait
-	item.Title = procedure.WaitSubject(w.For)
+	item.Title = wording.WaitSubject(w.For)
 	item.Party = w.AwaitedParty
 	item.Does = "向" + w.AwaitedParty + "询问进展"
 	item = p.withDefaultPeriod(item, PeriodFigure)

@@ -12,6 +12,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/internal/record"
 	"gongzhi/rules"
 )
@@ -162,4 +163,4 @@ func LapsesItem(t record.Task) Item {
 }
 
 // lastDay returns the last day of a period that ends at due: for midnight, the day before.
-func lastDay(due time.Time) calendar.Date { return calendar.DateOf(procedure.LastMoment(due)) }
+func lastDay(due time.Time) calendar.Date { return calendar.DateOf(voting.LastMoment(due)) }

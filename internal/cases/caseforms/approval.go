@@ -16,6 +16,7 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/document"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/wording"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 )
@@ -233,7 +234,7 @@ func describeProgress(p procedure.Procedure, d *cases.CaseDetail) string {
 	var waits []string
 	for _, w := range d.Waits {
 		if w.Closed == nil {
-			waits = record.AppendOnce(waits, procedure.WaitSubject(w.For))
+			waits = record.AppendOnce(waits, wording.WaitSubject(w.For))
 		}
 	}
 

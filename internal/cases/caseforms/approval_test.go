@@ -10,6 +10,8 @@ import (
 	"gongzhi/internal/document"
 	"gongzhi/internal/document/documenttest"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/internal/record"
 )
 
@@ -32,11 +34,11 @@ func TestTheProgramsOwnTasksAreNotPrinted(t *testing.T) {
 		printed bool
 	}{
 		"second entry": {
-			record.Task{Stage: procedure.SecondEntryStage, State: record.TaskClosed, DropCause: procedure.DropUnneeded},
+			record.Task{Stage: voting.SecondEntryStage, State: record.TaskClosed, DropCause: procedure.DropUnneeded},
 			false,
 		},
 		"second entry without a code": {
-			record.Task{Stage: procedure.SecondEntryStage, State: record.TaskClosed, WhyClosed: "没有票了"},
+			record.Task{Stage: voting.SecondEntryStage, State: record.TaskClosed, WhyClosed: "没有票了"},
 			false,
 		},
 		"missing post":      {record.Task{State: record.TaskClosed, DropCause: procedure.DropSeated}, false},
@@ -75,12 +77,12 @@ func TestDeadlinesArePrintedOnRequestOrByADistrictsTemplate(t *testing.T) {
 
 func TestAResultTableHasItsOwnColumns(t *testing.T) {
 	t.Parallel()
-	narrow := procedure.BriefTable{Columns: []procedure.BriefColumn{{Title: "姓名"}, {Title: "得票"}}, BarHead: "需 ≥ 5 票"}
+	narrow := hook.BriefTable{Columns: []hook.BriefColumn{{Title: "姓名"}, {Title: "得票"}}, BarHead: "需 ≥ 5 票"}
 	narrow.AddRow("丁一", "7")
-	wide := procedure.BriefTable{Columns: make([]procedure.BriefColumn, 5)}
+	wide := hook.BriefTable{Columns: make([]hook.BriefColumn, 5)}
 	wide.AddRow("一", "二", "三", "四", "五")
 	text := printApproval(t, approvalTemplate, cases.Summary{
-		Brief: procedure.Brief{Tables: []procedure.BriefTable{narrow, wide}},
+		Brief: hook.Brief{Tables: []hook.BriefTable{narrow, wide}},
 	}, document.Case{})
 	require.Contains(t, text, "\n姓名 | 得票（需 ≥ 5 票）\n丁一 | 7\n")
 	require.Contains(t, text, "\n一 | 二 | 三 | 四 | 五\n")

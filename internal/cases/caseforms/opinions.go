@@ -12,6 +12,7 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/document"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 )
@@ -36,7 +37,7 @@ func isOwnTask(p procedure.Procedure, t cases.TaskView) bool {
 	stage, _ := p.Stage(t.Stage)
 	// an opinion quotes an acceptance or a payment
 	endedWhenReady := stage.EndsWhenReady && !t.Unfinished() && t.Opinion == ""
-	return endedWhenReady || t.Stage == procedure.SecondEntryStage || t.ClosedFor() == procedure.DropSeated
+	return endedWhenReady || t.Stage == voting.SecondEntryStage || t.ClosedFor() == procedure.DropSeated
 }
 
 // markLapsed returns tasks, with a note in the label of each answer that no longer stands.

@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/internal/cases"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/slicex"
 )
 
@@ -43,15 +44,15 @@ type change struct {
 }
 
 // addResult sets the result, its tables and its warnings from the brief of the whole case.
-func (a *approval) addResult(b procedure.Brief) {
+func (a *approval) addResult(b hook.Brief) {
 	a.Result = strings.TrimSpace(b.Headline + "\n" + b.Note)
 	for _, t := range b.Tables {
-		heads := slicex.Map(t.Columns, func(c procedure.BriefColumn) string { return c.Title })
+		heads := slicex.Map(t.Columns, func(c hook.BriefColumn) string { return c.Title })
 		if t.BarHead != "" { // paper has no bars, so their threshold stands with the figures
 			heads[len(heads)-1] += "（" + t.BarHead + "）"
 		}
 		table := resultTable{Title: t.Title, Heads: []resultRow{newResultRow(heads...)}}
-		table.Rows = slicex.Map(t.Rows, func(row procedure.BriefRow) resultRow { return newResultRow(row.Cells...) })
+		table.Rows = slicex.Map(t.Rows, func(row hook.BriefRow) resultRow { return newResultRow(row.Cells...) })
 		a.Tables = append(a.Tables, table)
 	}
 	for _, f := range b.Findings {

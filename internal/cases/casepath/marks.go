@@ -7,6 +7,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/graph"
+	"gongzhi/internal/procedure/voting"
 )
 
 // Marked returns the flow chart that shows a case's progress. proc is the case's procedure, and filing has its
@@ -129,7 +130,7 @@ func (p *Path) markStep(s procedure.GraphStep) *procedure.StepMark {
 	case v.isOpen():
 		mark.State = procedure.MarkCurrent
 		if v.waits > 0 && v.until != nil {
-			mark.Day = calendar.DateOf(procedure.LastMoment(*v.until)).String()
+			mark.Day = calendar.DateOf(voting.LastMoment(*v.until)).String()
 		}
 	case s.Offered && !slices.ContainsFunc(v.answers, func(a procedure.Answer) bool { return a != procedure.Silent }):
 		// nobody has made use of it
@@ -142,7 +143,7 @@ func (p *Path) markStep(s procedure.GraphStep) *procedure.StepMark {
 		mark.Unneeded = hasGoneOn && !v.isSilent && !isReturning && !p.isStopped
 	case s.Kind == procedure.StepWait: // what ends at midnight has not taken the next day
 		mark.State, mark.Day = procedure.MarkDone, max(mark.From,
-			calendar.DateOf(procedure.LastMoment(v.endedAt())).String())
+			calendar.DateOf(voting.LastMoment(v.endedAt())).String())
 	case v.happened != nil:
 		mark.State, mark.Day = procedure.MarkDone, v.happened.Day.String()
 		mark.From = min(mark.From, mark.Day)

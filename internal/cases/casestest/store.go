@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases/awaited"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/schedule"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 	"gongzhi/rules"
@@ -181,7 +182,7 @@ func (s Store) Send(_ context.Context, command record.Command) (procedure.Receip
 
 // Effects returns Workplace.Effects.
 func (s Store) Effects(context.Context, procedure.Filing, json.RawMessage, []procedure.Command,
-) (procedure.Effects, error) {
+) (schedule.Effects, error) {
 	return s.W.Effects, s.W.SimulationError
 }
 

@@ -14,6 +14,8 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/clock"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
+	"gongzhi/internal/procedure/schedule"
 	"gongzhi/internal/record"
 )
 
@@ -30,11 +32,11 @@ const (
 // 15 October 2026.
 type Workplace struct {
 	Access  *access.Directory
-	Intakes map[procedure.Kind]procedure.Intake
+	Intakes map[procedure.Kind]hook.Intake
 	Now     time.Time
 
 	Grant     procedure.Procedure
-	Intake    procedure.Intake
+	Intake    hook.Intake
 	Case      record.Case
 	Tasks     []record.Task
 	Form      json.RawMessage
@@ -47,7 +49,7 @@ type Workplace struct {
 	Disabled []string // logins
 	Controls []record.Control
 
-	Effects         procedure.Effects // of any correction
+	Effects         schedule.Effects // of any correction
 	SimulationError error
 
 	EngineError error            // with which the engine answers every command
@@ -98,7 +100,7 @@ func NewWorkplace() *Workplace {
 	w.Appoint("li", "street", procedure.StreetOffice)
 	w.Appoint("zhao", "street", procedure.StreetHead)
 
-	w.Intakes = map[procedure.Kind]procedure.Intake{"grant": {}}
+	w.Intakes = map[procedure.Kind]hook.Intake{"grant": {}}
 	accounts := workplaceAccounts{w: w}
 	w.Access = &access.Directory{Reader: accounts, Controls: accounts, Catalog: w.Catalog, Clock: w.Clock()}
 	return w
@@ -211,7 +213,7 @@ func (w *Workplace) Dismiss(user string) {
 }
 
 // SetIntake changes the grant's intake.
-func (w *Workplace) SetIntake(change func(*procedure.Intake)) {
+func (w *Workplace) SetIntake(change func(*hook.Intake)) {
 	change(&w.Intake)
 	w.Intakes["grant"] = w.Intake
 }
@@ -222,7 +224,7 @@ func (w *Workplace) NameParty(party procedure.Party) {
 	for i := range w.Grant.Stages {
 		w.Grant.Stages[i].Excludes = []procedure.PartyKind{party.Kind}
 	}
-	w.SetIntake(func(intake *procedure.Intake) {
+	w.SetIntake(func(intake *hook.Intake) {
 		intake.Parties = func(context.Context, []byte) ([]procedure.Party, error) {
 			return []procedure.Party{party}, nil
 		}

@@ -20,6 +20,7 @@ import (
 	"gongzhi/internal/clock"
 	"gongzhi/internal/platform/each"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 )
@@ -30,7 +31,7 @@ type Service struct {
 	Reader  Reader
 	Lists   Lists
 	Writer  Writer
-	Intakes map[procedure.Kind]procedure.Intake
+	Intakes map[procedure.Kind]hook.Intake
 	Clock   clock.Clock
 	// HasDebt holds whether the end of a case has left a debt.
 	HasDebt *casecache.Cache[bool]
@@ -124,7 +125,7 @@ func (s Service) Settlement(ctx context.Context, c record.Case) (*record.Settlem
 
 // findDebt returns the debt that the end of a case has left, or nil, whether or not it has been settled since. It also
 // returns the tasks that the end has closed.
-func (s Service) findDebt(ctx context.Context, c record.Case) (_ *procedure.Debt, dropped []record.Task, _ error) {
+func (s Service) findDebt(ctx context.Context, c record.Case) (_ *hook.Debt, dropped []record.Task, _ error) {
 	if !s.canLeaveDebt(c) {
 		return nil, nil, nil
 	}
@@ -135,7 +136,7 @@ func (s Service) findDebt(ctx context.Context, c record.Case) (_ *procedure.Debt
 	}
 	dropped = slicex.Filter(desk.Tasks, func(t record.Task) bool { return t.ClosedFor() == procedure.DropCaseEnded })
 
-	end := procedure.Interruption{
+	end := hook.Interruption{
 		Case:    c.Number,
 		Day:     calendar.DateOf(*c.ClosedAt),
 		Dropped: slicex.Map(dropped, func(t record.Task) string { return t.Stage }),
@@ -225,7 +226,7 @@ func (s Service) Settle(ctx context.Context, number, note string) (settled recor
 }
 
 // listCreditors returns the posts to which a debt is owed. A merged unit's claim has passed to its successor.
-func listCreditors(who *access.Principal, debt *procedure.Debt) []procedure.Holder {
+func listCreditors(who *access.Principal, debt *hook.Debt) []procedure.Holder {
 	return slicex.Map(debt.Creditors, func(h procedure.Holder) procedure.Holder {
 		h.Unit = record.Tree(who.Units()).Successor(h.Unit)
 		return h

@@ -8,7 +8,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases/awaited"
-	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/wording"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 )
@@ -126,7 +126,7 @@ func (s Service) viewDuties(ctx context.Context, duties []awaited.Duty) ([]await
 }
 
 // formatTimeLeft returns the calendar days until the end of a day, or nil if there is no such day.
-func (s Service) formatTimeLeft(day, card string, cal *calendar.Calendar) *procedure.TimeLeft {
+func (s Service) formatTimeLeft(day, card string, cal *calendar.Calendar) *wording.TimeLeft {
 	last, err := calendar.ParseDate(day)
 	if err != nil {
 		return nil
@@ -134,5 +134,5 @@ func (s Service) formatTimeLeft(day, card string, cal *calendar.Calendar) *proce
 
 	rule := calendar.Rule{Period: calendar.Period{Unit: calendar.Day}}
 	deadline := calendar.Deadline{Day: last, Due: last.End(), Rule: rule}
-	return new(procedure.FormatTimeLeft(deadline.Left(cal, s.Clock.Now()), card))
+	return new(wording.FormatTimeLeft(deadline.Left(cal, s.Clock.Now()), card))
 }

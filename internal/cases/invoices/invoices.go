@@ -17,6 +17,8 @@ import (
 	"gongzhi/internal/cases/casecache"
 	"gongzhi/internal/clock"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/finance"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 )
@@ -70,13 +72,13 @@ const (
 
 // repeatedInvoice is an invoice that is used in another place too.
 type repeatedInvoice struct {
-	procedure.Invoice
+	finance.Invoice
 	other     Use // zero: an earlier row of the same form
 	isCertain bool
 }
 
 // findRepeats returns those of some invoices that are in one of the uses, or earlier among them.
-func findRepeats(invoices []procedure.Invoice, uses []Use) (repeats []repeatedInvoice) {
+func findRepeats(invoices []finance.Invoice, uses []Use) (repeats []repeatedInvoice) {
 	for i, invoice := range invoices {
 		all := append(slices.Clip(uses), Use{Invoices: invoices[:i]})
 		other, isCertain := slicex.Find(all, func(u Use) bool {
@@ -140,9 +142,9 @@ func (s Checker) nameForReader(ctx context.Context, use Use) (string, error) {
 }
 
 // WithCheck returns an intake of p whose check also compares the invoices that a stage enters.
-func (s Checker) WithCheck(intake procedure.Intake, p procedure.Procedure) procedure.Intake {
+func (s Checker) WithCheck(intake hook.Intake, p procedure.Procedure) hook.Intake {
 	own := intake.Check
-	intake.Check = func(ctx context.Context, form []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
+	intake.Check = func(ctx context.Context, form []byte, who procedure.Filer, now time.Time) (hook.Check, error) {
 		check, err := own(ctx, form, who, now)
 		if err == nil {
 			check.Findings, err = s.addInvoiceFindings(ctx, check.Findings, p, form, who)
@@ -161,9 +163,9 @@ func (s Checker) addInvoiceFindings(
 	if err != nil {
 		return nil, err
 	}
-	entered := slicex.Filter(fields, func(f procedure.InvoiceField) bool { return isEnteredAt(p, who.Stage, f) })
+	entered := slicex.Filter(fields, func(f finance.InvoiceField) bool { return isEnteredAt(p, who.Stage, f) })
 
-	repeats, err := s.lockRepeats(ctx, who.District, procedure.ReadInvoices(form, entered), func(u Use) bool {
+	repeats, err := s.lockRepeats(ctx, who.District, finance.ReadInvoices(form, entered), func(u Use) bool {
 		_, isCheckedAgain := procedure.PastOf(ctx, u.Case) // the Filer of a filing names no case
 		return u.Case != "" && (u.Case == who.Case || isCheckedAgain)
 	})
@@ -186,7 +188,7 @@ func (s Checker) addInvoiceFindings(
 	return found, nil
 }
 
-func isEnteredAt(p procedure.Procedure, stage string, f procedure.InvoiceField) bool {
+func isEnteredAt(p procedure.Procedure, stage string, f finance.InvoiceField) bool {
 	return slices.Contains(p.Writable(stage), cmp.Or(f.Table, f.Number))
 }
 
@@ -195,7 +197,7 @@ func isEnteredAt(p procedure.Procedure, stage string, f procedure.InvoiceField) 
 // "": the check of that stage's form compares them.
 func (s Checker) loadRepeatsOfCase(ctx context.Context, claim Claim, entering string) ([]repeatedInvoice, error) {
 	fields, err := s.listInvoiceFields(ctx, claim.Proc)
-	fields = slicex.Filter(fields, func(f procedure.InvoiceField) bool {
+	fields = slicex.Filter(fields, func(f finance.InvoiceField) bool {
 		return entering == "" || !isEnteredAt(claim.Proc, entering, f)
 	})
 	if err != nil || len(fields) == 0 || !claimsInvoices(claim.Case, claim.Tasks) {
@@ -207,7 +209,7 @@ func (s Checker) loadRepeatsOfCase(ctx context.Context, claim Claim, entering st
 		return nil, err
 	}
 	isOwn := func(u Use) bool { return u.Case == claim.Case.Number }
-	return s.loadRepeats(ctx, claim.Case.District, procedure.ReadInvoices(form, fields), isOwn)
+	return s.loadRepeats(ctx, claim.Case.District, finance.ReadInvoices(form, fields), isOwn)
 }
 
 // RenewWarnings returns the warnings of an application with one for each invoice that is used elsewhere now, in

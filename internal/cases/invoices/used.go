@@ -8,6 +8,8 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases/damage"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/claims"
+	"gongzhi/internal/procedure/finance"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 )
@@ -21,9 +23,9 @@ type Use struct {
 	Unit     string
 	Case     string // for a contract, its case or ""
 	Contract string // the contract's number
-	Invoices []procedure.Invoice
+	Invoices []finance.Invoice
 
-	sincePayment []procedure.Invoice // those of the forms that were replaced after a payment
+	sincePayment []finance.Invoice // those of the forms that were replaced after a payment
 }
 
 // claimsInvoices reports whether a case is open or has paid.
@@ -38,7 +40,7 @@ func IsPaidOut(c record.Case, tasks []record.Task) bool {
 
 // listInvoiceFields returns the fields that any version of p declares as invoices. So a declaration also covers the
 // cases that were filed before it.
-func (s Checker) listInvoiceFields(ctx context.Context, p procedure.Procedure) ([]procedure.InvoiceField, error) {
+func (s Checker) listInvoiceFields(ctx context.Context, p procedure.Procedure) ([]finance.InvoiceField, error) {
 	if p.Definition == "" {
 		return p.Invoices, nil
 	}
@@ -51,7 +53,7 @@ func (s Checker) listInvoiceFields(ctx context.Context, p procedure.Procedure) (
 			return nil, err
 		}
 		for _, f := range earlier.Invoices {
-			isKnown := func(o procedure.InvoiceField) bool { return o.Table == f.Table && o.Number == f.Number }
+			isKnown := func(o finance.InvoiceField) bool { return o.Table == f.Table && o.Number == f.Number }
 			if !slices.ContainsFunc(fields, isKnown) {
 				fields = append(fields, f)
 			}
@@ -62,12 +64,12 @@ func (s Checker) listInvoiceFields(ctx context.Context, p procedure.Procedure) (
 
 // lockRepeats is loadRepeats for invoices that are being entered. It takes an optimistic lock on those of the district.
 func (s Checker) lockRepeats(
-	ctx context.Context, district string, invoices []procedure.Invoice, isOwn func(Use) bool,
+	ctx context.Context, district string, invoices []finance.Invoice, isOwn func(Use) bool,
 ) ([]repeatedInvoice, error) {
 	if len(invoices) == 0 {
 		return nil, nil
 	}
-	if err := procedure.DeclareClaim(ctx, "invoices/"+district); err != nil {
+	if err := claims.DeclareClaim(ctx, "invoices/"+district); err != nil {
 		return nil, err
 	}
 	return s.loadRepeats(ctx, district, invoices, isOwn)
@@ -75,7 +77,7 @@ func (s Checker) lockRepeats(
 
 // loadRepeats returns those of some invoices that a district has used outside the uses for which isOwn holds.
 func (s Checker) loadRepeats(
-	ctx context.Context, district string, invoices []procedure.Invoice, isOwn func(Use) bool,
+	ctx context.Context, district string, invoices []finance.Invoice, isOwn func(Use) bool,
 ) ([]repeatedInvoice, error) {
 	if len(invoices) == 0 {
 		return nil, nil
@@ -159,13 +161,13 @@ func (s Checker) listUsesInCases(
 }
 
 // readUse returns the invoices that a case claims or has paid.
-func (s Checker) readUse(ctx context.Context, number string, fields []procedure.InvoiceField) (Use, error) {
+func (s Checker) readUse(ctx context.Context, number string, fields []finance.InvoiceField) (Use, error) {
 	desk, err := s.Reader.CaseDesk(ctx, access.Everything, number)
 	if err != nil || !claimsInvoices(desk.Case, desk.Tasks) {
 		return Use{}, err
 	}
 	form, err := s.Reader.CaseForm(ctx, number)
-	use := Use{Unit: desk.Case.Unit, Case: number, Invoices: procedure.ReadInvoices(form, fields)}
+	use := Use{Unit: desk.Case.Unit, Case: number, Invoices: finance.ReadInvoices(form, fields)}
 	payment, isPaid := slicex.Find(desk.Tasks, record.Task.RecordsPayment)
 	if err != nil || !isPaid {
 		return use, err
@@ -174,7 +176,7 @@ func (s Checker) readUse(ctx context.Context, number string, fields []procedure.
 	filing, err := s.Reader.CaseFiling(ctx, number)
 	for i, next := range filing.Versions {
 		if i > 0 && !next.At.Before(*payment.ClosedAt) {
-			use.sincePayment = append(use.sincePayment, procedure.ReadInvoices(filing.Versions[i-1].Form, fields)...)
+			use.sincePayment = append(use.sincePayment, finance.ReadInvoices(filing.Versions[i-1].Form, fields)...)
 		}
 	}
 	return use, err
@@ -182,11 +184,11 @@ func (s Checker) readUse(ctx context.Context, number string, fields []procedure.
 
 // readPendingUse returns the invoices in the form of a pending filing, answer or correction.
 func (s Checker) readPendingUse(
-	ctx context.Context, c record.Command, fields []procedure.InvoiceField,
+	ctx context.Context, c record.Command, fields []finance.InvoiceField,
 ) (Use, error) {
 	if c.Filing == nil {
 		return s.readUse(procedure.AsOf{Case: c.Case, Command: c.ID}.Context(ctx), c.Case, fields)
 	}
 	form, err := s.Reader.CaseForm(ctx, c.Case)
-	return Use{Unit: c.Filing.Initiator.Unit, Case: c.Case, Invoices: procedure.ReadInvoices(form, fields)}, err
+	return Use{Unit: c.Filing.Initiator.Unit, Case: c.Case, Invoices: finance.ReadInvoices(form, fields)}, err
 }

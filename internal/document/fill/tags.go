@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/internal/document/docx"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/plaintext"
 )
 
 // This file parses the tags in a Word template. {{name}} is a placeholder, {{#name}} or {{^name}} opens a block, and
@@ -41,7 +42,7 @@ func (t *tag) String() string {
 }
 
 // excerpt shortens a text to 30 characters and an ellipsis.
-func excerpt(text string) string { return procedure.Excerpt(text, 30) }
+func excerpt(text string) string { return plaintext.Excerpt(text, 30) }
 
 var (
 	tagPattern    = regexp.MustCompile(`[{｛][\s\p{Zs}]*[{｛]([^{}｛｝]*)[}｝][\s\p{Zs}]*[}｝]`)

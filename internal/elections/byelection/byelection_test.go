@@ -11,6 +11,7 @@ import (
 	"gongzhi/internal/elections/committee"
 	"gongzhi/internal/elections/election"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/schedule"
 	"gongzhi/rules"
 )
 
@@ -269,7 +270,7 @@ func TestItsOwnRoll(t *testing.T) {
 	first := func() string {
 		filed := procedure.NewEvent(procedure.CaseStarted, against.Today.Start(), procedure.SystemEngine, "",
 			procedure.Started{Filing: procedure.Filing{Figures: against.Figures}})
-		p, err := Intake(nil).PlanDays(procedure.Planning{
+		p, err := Intake(nil).PlanDays(schedule.Planning{
 			Calendar: calendar.Official(),
 			Form:     raw,
 			Events:   []procedure.Event{filed},

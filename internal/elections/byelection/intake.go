@@ -9,6 +9,8 @@ import (
 	"gongzhi/internal/elections/committee"
 	"gongzhi/internal/elections/election"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
+	"gongzhi/internal/procedure/schedule"
 	"gongzhi/rules"
 )
 
@@ -18,10 +20,10 @@ import (
 type intake struct{ election.Shared }
 
 // Intake returns the functions that validate, file and plan by-elections, and that write their notices.
-func Intake(r elections.Reads) procedure.Intake {
+func Intake(r elections.Reads) hook.Intake {
 	i := newIntake(r)
 	all := i.Intake()
-	all.Check, all.File = procedure.CheckParsed(Parse, i.Check), procedure.FileParsed(Parse, i.File)
+	all.Check, all.File = hook.CheckParsed(Parse, i.Check), hook.FileParsed(Parse, i.File)
 	all.Inherit = i.Inherit
 	return all
 }
@@ -44,22 +46,22 @@ func newIntake(r elections.Reads) intake {
 }
 
 // Check validates the form at its stage against the current committee, proposes values for the stage Scheme, and
-// plans the timetable of a new case. It declares a procedure.Claim, which orders concurrent requests about the
+// plans the timetable of a new case. It declares a claims.Claim, which orders concurrent requests about the
 // committee. CheckRepeatFiling handles a new case that repeats a void election.
-func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
+func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (hook.Check, error) {
 	against, err := committee.LoadContext(ctx, i, form.Community, who, now)
 	if err != nil {
-		return procedure.Check{}, err
+		return hook.Check{}, err
 	}
 	if form.Enrolled, err = i.hasOwnRoll(ctx, form, who.Case, against.Figures); err != nil {
-		return procedure.Check{}, err
+		return hook.Check{}, err
 	}
 	if form.Repeats != "" && who.Case == "" {
 		return form.CheckRepeatFiling(ctx, i, who, now)
 	}
 
 	form.Deceased = against.Committee.Deceased
-	check := procedure.Check{Findings: Examine(form, who.Stage, against)}
+	check := hook.Check{Findings: Examine(form, who.Stage, against)}
 	if who.Stage == Scheme.Name && against.Committee.Known() {
 		check.Proposed = form.proposeScheme(against.Committee, against.Rolls)
 	}
@@ -132,10 +134,10 @@ func (f Form) proposeScheme(c committee.Committee, rolls committee.Rolls) map[st
 
 // checkFiling returns check with the findings on a new by-election and its timetable added. Only the community or
 // its street may file, without a voting day, and no other by-election may be under way. It declares a
-// procedure.Claim on the committee.
+// claims.Claim on the committee.
 func (i intake) checkFiling(
-	ctx context.Context, check procedure.Check, f Form, against Context, who procedure.Filer, now time.Time,
-) (procedure.Check, error) {
+	ctx context.Context, check hook.Check, f Form, against Context, who procedure.Filer, now time.Time,
+) (hook.Check, error) {
 	if err := against.CheckFiler(ctx, i, &check, f.Community, who); err != nil {
 		return check, err
 	}
@@ -172,7 +174,7 @@ func (i intake) checkFiling(
 		return check, err
 	}
 
-	t := procedure.Timetable{
+	t := schedule.Timetable{
 		Seats:       i,
 		Calendar:    cal,
 		Who:         who,
@@ -183,7 +185,7 @@ func (i intake) checkFiling(
 	}
 
 	t.Stage(ctx, Scheme, now)
-	check.Plan = append(t.Plan, procedure.PlanStep{
+	check.Plan = append(t.Plan, schedule.PlanStep{
 		Stage: election.Count.Name,
 		Title: "提名、审查和投票",
 		Who:   []string{"选举委员会"},
@@ -193,7 +195,7 @@ func (i intake) checkFiling(
 }
 
 // membersLeft counts the current members of the committee of the form's community. It declares a
-// procedure.Claim on the committee.
+// claims.Claim on the committee.
 func (i intake) membersLeft(ctx context.Context, number string, raw []byte) (elections.Remaining, error) {
 	f, err := Parse(raw)
 	if err != nil {

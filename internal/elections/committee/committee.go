@@ -92,7 +92,7 @@ type change struct {
 }
 
 // ClaimAndListCases returns a community's cases of the given kinds, oldest first, including those that its street
-// handled alone. It declares a procedure.Claim on the committee, so that the current request is checked again if a
+// handled alone. It declares a claims.Claim on the committee, so that the current request is checked again if a
 // concurrent one is stored first.
 func ClaimAndListCases(
 	ctx context.Context, cases procedure.Cases, community string, kinds ...procedure.Kind,
@@ -108,7 +108,7 @@ func ClaimAndListCases(
 }
 
 // Load computes a community's current committee from its elections, recalls, departures and rulings. It declares a
-// procedure.Claim on it.
+// claims.Claim on it.
 func Load(ctx context.Context, cases elections.RuledCases, community string) (Committee, error) {
 	return loadChanges(ctx, cases, community, func(time.Time) bool { return true })
 }

@@ -9,6 +9,7 @@ import (
 	"gongzhi/internal/elections"
 	"gongzhi/internal/elections/election"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/rules"
 )
 
@@ -34,7 +35,7 @@ type Context struct {
 	Rolls     Rolls
 }
 
-// LoadContext loads a form's Context. It declares a procedure.Claim, which orders concurrent requests about the
+// LoadContext loads a form's Context. It declares a claims.Claim, which orders concurrent requests about the
 // committee. Committee and Rolls are empty if community is "".
 func LoadContext(
 	ctx context.Context, r Reads, community string, who procedure.Filer, now time.Time,
@@ -56,7 +57,7 @@ func LoadContext(
 // CheckFiler adds a blocking finding to check unless a community is chosen and the filer's unit is that
 // community or its street.
 func (c Context) CheckFiler(
-	ctx context.Context, r Reads, check *procedure.Check, community string, who procedure.Filer,
+	ctx context.Context, r Reads, check *hook.Check, community string, who procedure.Filer,
 ) error {
 	found := procedure.Findings(check.Findings)
 	defer func() { check.Findings = found }()

@@ -20,7 +20,7 @@ type Stated struct {
 }
 
 // CountRemaining counts the members other than those leaving. For a committee that was not elected on this platform, it
-// applies the changes made during the case to the stated number. It declares a procedure.Claim on the committee.
+// applies the changes made during the case to the stated number. It declares a claims.Claim on the committee.
 func CountRemaining(
 	ctx context.Context, cases elections.RuledCases, stated Stated, leaving ...string,
 ) (elections.Remaining, error) {

@@ -29,7 +29,7 @@ type Roll struct {
 // Rolls are the latest rolls of a community, one for each mode in which it has voted here.
 type Rolls map[rules.ElectionMode]Roll
 
-// RollsOf returns the corrected size of a community's latest published roll per mode. It declares a procedure.Claim
+// RollsOf returns the corrected size of a community's latest published roll per mode. It declares a claims.Claim
 // on the committee.
 func RollsOf(
 	ctx context.Context, cases procedure.Cases, electorates elections.Electorates, community string,

@@ -78,7 +78,7 @@ func RespellAfterClosing(ballots []Ballot, events []procedure.Event) error {
 		if !closed || e.Type != procedure.CaseCorrected {
 			continue
 		}
-		patch := procedure.NewPatch(procedure.FormBefore(events, e.Seq), e.Fields)
+		patch := jsontree.NewPatch(procedure.FormBefore(events, e.Seq), e.Fields)
 		for i := range ballots {
 			if err := ballots[i].respell(patch); err != nil {
 				return err
@@ -90,7 +90,7 @@ func RespellAfterClosing(ballots []Ballot, events []procedure.Event) error {
 
 // respell gives the ballot and its result the candidates' names as a correction spells them. Its sheets stay as
 // they were entered.
-func (b *Ballot) respell(patch procedure.Patch) error {
+func (b *Ballot) respell(patch jsontree.Patch) error {
 	names := patch.Respellings()
 	if len(names) == 0 {
 		return nil
@@ -112,7 +112,7 @@ func (b *Ballot) respell(patch procedure.Patch) error {
 
 // Correction is what a correction of a case's form changes in its ballots.
 type Correction struct {
-	patch   procedure.Patch
+	patch   jsontree.Patch
 	was, is terms
 }
 
@@ -120,7 +120,7 @@ type Correction struct {
 func NewCorrection(
 	ctx context.Context, hooks elections.Hooks, number string, before, after json.RawMessage, figures map[string]int64,
 ) (c Correction, err error) {
-	c.patch = procedure.NewPatch(before, after)
+	c.patch = jsontree.NewPatch(before, after)
 	if c.was, err = readTerms(hooks, c.patch.RespellCandidates(before), figures); err != nil {
 		return c, err
 	}

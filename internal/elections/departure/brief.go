@@ -3,7 +3,7 @@ package departure
 import (
 	"context"
 
-	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 )
 
 // groundFields are the fields that every task of a departure shows.
@@ -13,10 +13,10 @@ var groundFields = []string{"name", "cause", "day", "proof", "serving", "roll_no
 var approvalFormFields = append([]string{"community"}, groundFields...)
 
 // brief returns the result of the meeting that has considered a resignation.
-func brief(_ context.Context, in procedure.Briefing) (procedure.Brief, error) {
+func brief(_ context.Context, in hook.Briefing) (hook.Brief, error) {
 	f, err := Parse(in.Form)
 	if err != nil || in.Stage == Adopt.Name {
-		return procedure.Brief{}, err
+		return hook.Brief{}, err
 	}
-	return procedure.MeetingBrief(f.Meeting, f.Held), nil
+	return hook.MeetingBrief(f.Meeting, f.Held), nil
 }

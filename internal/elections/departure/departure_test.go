@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/elections/committee"
 	"gongzhi/internal/elections/election"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/rules"
 )
 
@@ -146,7 +147,7 @@ func TestAnnounce(t *testing.T) {
 	t.Parallel()
 	facts, err := json.Marshal(Facts{Title: "潮声社区居民委员会成员职务终止", Street: "望潮街道办事处", Cause: Resignation, Serving: 5})
 	require.NoError(t, err)
-	on := procedure.NoticeInputs{Figures: map[string]int64{"committee_least": 5, "vacancy": 3}}
+	on := hook.NoticeInputs{Figures: map[string]int64{"committee_least": 5, "vacancy": 3}}
 	hung, err := Intake(nil).Announce(facts, Change.Name, procedure.Publish, on)
 	require.NoError(t, err)
 	require.Len(t, hung, 1)

@@ -10,6 +10,8 @@ import (
 	"gongzhi/internal/elections/election"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/blocks"
+	"gongzhi/internal/procedure/hook"
+	"gongzhi/internal/procedure/schedule"
 )
 
 // This file is the entry point through which the server validates the form of a departure (a member leaves the
@@ -18,18 +20,18 @@ import (
 type intake struct{ committee.Reads }
 
 // Intake returns the functions that validate and file departures, and that write their notice.
-func Intake(r elections.Reads) procedure.Intake {
+func Intake(r elections.Reads) hook.Intake {
 	i := intake{r}
-	return procedure.Intake{
-		Check:        procedure.CheckParsed(Parse, i.Check),
-		File:         procedure.FileParsed(Parse, i.File),
+	return hook.Intake{
+		Check:        hook.CheckParsed(Parse, i.Check),
+		File:         hook.FileParsed(Parse, i.File),
 		Parties:      i.Parties,
-		Announce:     procedure.AnnounceParsed(Facts.announce),
-		MarkNotices:  procedure.KeepAllNotices,
+		Announce:     hook.AnnounceParsed(Facts.announce),
+		MarkNotices:  hook.KeepAllNotices,
 		WriteNotice:  i.WriteNotice,
 		Suppose:      i.Suppose,
 		Corrections:  corrections(),
-		DraftNotice:  procedure.DraftParsed(Facts.redraftNotice),
+		DraftNotice:  hook.DraftParsed(Facts.redraftNotice),
 		Matter:       describeMatter,
 		ApprovalForm: approvalFormFields,
 		Brief:        brief,
@@ -42,27 +44,27 @@ func Hooks(r elections.Reads) elections.Hooks {
 	return elections.Hooks{Leaves: findLeaver, Meetings: listMeetings, MembersLeft: intake{r}.membersLeft}
 }
 
-// Check validates the form at its stage against the current committee, on which it declares a procedure.Claim.
+// Check validates the form at its stage against the current committee, on which it declares a claims.Claim.
 // For a new filing it also checks that the filer is the community or its street, proposes the member count and
 // plans the timetable.
-func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
+func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (hook.Check, error) {
 	var against Context
 	var err error
 	if against.Context, err = committee.LoadContext(ctx, i, form.Community, who, now); err != nil {
-		return procedure.Check{}, err
+		return hook.Check{}, err
 	}
 
 	if form.Community != "" && who.Case == "" {
 		others, err := committee.ClaimAndListCases(ctx, i, form.Community, Kind)
 		if err != nil {
-			return procedure.Check{}, err
+			return hook.Check{}, err
 		}
 		if against.Running, err = openDeparturesByMember(others, who.Case); err != nil {
-			return procedure.Check{}, err
+			return hook.Check{}, err
 		}
 	}
 
-	check := procedure.Check{Findings: Examine(form, who.Stage, against)}
+	check := hook.Check{Findings: Examine(form, who.Stage, against)}
 	if who.Case != "" { // it is under way: the plan is known
 		check.Next = form.describeNext(who.Stage)
 		return check, nil
@@ -83,7 +85,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 // community or a cause.
 func (i intake) timetable(
 	ctx context.Context, f Form, who procedure.Filer, c committee.Context, now time.Time,
-) ([]procedure.PlanStep, error) {
+) ([]schedule.PlanStep, error) {
 	if f.Community == "" || causes[f.Cause] == "" {
 		return nil, nil
 	}
@@ -93,7 +95,7 @@ func (i intake) timetable(
 		return nil, err
 	}
 
-	t := procedure.Timetable{
+	t := schedule.Timetable{
 		Seats:       i,
 		Calendar:    cal,
 		Who:         who,
@@ -148,7 +150,7 @@ func (i intake) File(
 }
 
 // announce returns the notice that the seat is vacant if the answer publishes the change, and otherwise nil.
-func (f Facts) announce(stage string, answer procedure.Answer, on procedure.NoticeInputs) []procedure.Posted {
+func (f Facts) announce(stage string, answer procedure.Answer, on hook.NoticeInputs) []procedure.Posted {
 	if stage != Change.Name || answer != procedure.Publish {
 		return nil
 	}
@@ -164,7 +166,7 @@ func (intake) WriteNotice(notice procedure.Posted, raw []byte, _ []procedure.Eve
 	return procedure.Content{Body: blocks.Text(f.Name)}, err
 }
 
-// membersLeft counts the committee's members other than the one who leaves. It declares a procedure.Claim
+// membersLeft counts the committee's members other than the one who leaves. It declares a claims.Claim
 // on the committee.
 func (i intake) membersLeft(ctx context.Context, number string, raw []byte) (elections.Remaining, error) {
 	f, err := Parse(raw)

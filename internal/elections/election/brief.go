@@ -10,6 +10,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/elections"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/slicex"
 	"gongzhi/rules"
 )
@@ -42,7 +43,7 @@ func (i Shared) approvalForm() []string {
 // brief returns the nominees to the stages that decide on them, what was decided about polling stations to the stages
 // of a poll, and the result of the ballots to those that follow a count. The elections feature adds what only its own
 // tables have: the objections to the roll, and the count that awaits its witness.
-func (i Shared) brief(ctx context.Context, in procedure.Briefing) (b procedure.Brief, err error) {
+func (i Shared) brief(ctx context.Context, in hook.Briefing) (b hook.Brief, err error) {
 	f, err := i.parse(in.Form)
 	if err != nil {
 		return b, err
@@ -84,7 +85,7 @@ func (i Shared) brief(ctx context.Context, in procedure.Briefing) (b procedure.B
 
 // briefOfCase returns the result for the approval form, with the present size of the roll and the sitting election
 // committee. The form has both as they were first published.
-func (i Shared) briefOfCase(ctx context.Context, number string, f Form, s State) (b procedure.Brief, err error) {
+func (i Shared) briefOfCase(ctx context.Context, number string, f Form, s State) (b hook.Brief, err error) {
 	var imported int64
 	if s.HasEntered(Roll.Name) {
 		if imported, err = i.countVotersOfCase(ctx, number); err != nil {
@@ -92,7 +93,7 @@ func (i Shared) briefOfCase(ctx context.Context, number string, f Form, s State)
 		}
 	}
 
-	table := procedure.BriefTable{Columns: []procedure.BriefColumn{{Title: "项目", Main: true}, {Title: "现状"}}}
+	table := hook.BriefTable{Columns: []hook.BriefColumn{{Title: "项目", Main: true}, {Title: "现状"}}}
 	if members := s.withAllNominees(f).sittingOrganisers(); len(members) > 0 {
 		table.AddRow("选举委员会成员", strings.Join(members, "、"))
 	}
@@ -106,16 +107,16 @@ func (i Shared) briefOfCase(ctx context.Context, number string, f Form, s State)
 }
 
 // briefOfResult returns the result as the rulings have left it. It is empty before the first count.
-func (i Shared) briefOfResult(ctx context.Context, number string, f Form, s State) (procedure.Brief, error) {
+func (i Shared) briefOfResult(ctx context.Context, number string, f Form, s State) (hook.Brief, error) {
 	if len(s.Standing()) == 0 {
-		return procedure.Brief{}, nil
+		return hook.Brief{}, nil
 	}
 	rulings, err := RulingsOn(ctx, i, number)
 	return s.Brief(f.Mode, rulings), err
 }
 
 // briefOfNomination explains the row that proposeSecretary adds to an empty list.
-func (i Shared) briefOfNomination(ctx context.Context, f Form) (b procedure.Brief, err error) {
+func (i Shared) briefOfNomination(ctx context.Context, f Form) (b hook.Brief, err error) {
 	if f.Partial || len(f.People) > 0 {
 		return b, nil
 	}
@@ -128,7 +129,7 @@ func (i Shared) briefOfNomination(ctx context.Context, f Form) (b procedure.Brie
 }
 
 // briefOfVetting is briefOfNominees with the warning of findPartyExcess.
-func (f Form) briefOfVetting() procedure.Brief {
+func (f Form) briefOfVetting() hook.Brief {
 	b := f.briefOfNominees()
 	b.Findings = append(b.Findings, f.findPartyExcess("")...)
 	return b
@@ -158,10 +159,10 @@ func (f Form) findPartyExcess(field string) (found procedure.Findings) {
 }
 
 // briefOfNominees returns the list of nominees or candidates by office, and warns of an office that has too few.
-func (f Form) briefOfNominees() (b procedure.Brief) {
+func (f Form) briefOfNominees() (b hook.Brief) {
 	b.Headline = fmt.Sprintf("名单共 %d 人，应选 %d 人", len(f.People), f.Chairs+f.Vices+f.Members)
-	table := procedure.BriefTable{
-		Columns: []procedure.BriefColumn{
+	table := hook.BriefTable{
+		Columns: []hook.BriefColumn{
 			{Title: "职务"},
 			{Title: "姓名", Main: true},
 			{Title: "性别"},
@@ -207,7 +208,7 @@ func (p Person) nominatorTitle() string {
 
 // briefOfPoll returns the decisions on the polling stations of the current ballot, with their published reasons. For a
 // further ballot it states the day, because the form's election day is that of the first.
-func (f Form) briefOfPoll(s State) (b procedure.Brief) {
+func (f Form) briefOfPoll(s State) (b hook.Brief) {
 	counts, since := s.Standing(), 0
 	if len(counts) > 0 {
 		since = counts[len(counts)-1].Index
@@ -218,9 +219,9 @@ func (f Form) briefOfPoll(s State) (b procedure.Brief) {
 		b.Headline = "再次投票日期：" + f.Next.Long()
 	}
 
-	table := procedure.BriefTable{
+	table := hook.BriefTable{
 		Title:   "本次投票中已作出的决定",
-		Columns: []procedure.BriefColumn{{Title: "日期"}, {Title: "决定", Main: true}, {Title: "投票站"}, {Title: "理由"}},
+		Columns: []hook.BriefColumn{{Title: "日期"}, {Title: "决定", Main: true}, {Title: "投票站"}, {Title: "理由"}},
 	}
 	decisions := []string{SuspendPoll.Name, PollRuling.Name, VoidBox.Name, Repoll.Name, RevokeBox.Name}
 	for _, a := range s.Answers {
@@ -252,7 +253,7 @@ var outcomeTitles = map[elections.Measure]string{
 
 // briefOfReview returns the result with what the street checks before it files it (备案), and the
 // papers to compare it with.
-func (i Shared) briefOfReview(ctx context.Context, in procedure.Briefing, f Form, s State) (procedure.Brief, error) {
+func (i Shared) briefOfReview(ctx context.Context, in hook.Briefing, f Form, s State) (hook.Brief, error) {
 	number := in.Number
 	b, err := i.briefOfResult(ctx, number, f, s)
 	if err != nil {

@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/internal/elections"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/slicex"
 )
 
@@ -53,7 +54,7 @@ func TestBrief_OfAnIncidentListsTheDecisionsOfItsBallot(t *testing.T) {
 
 	tables := c.brief(RevokeBox).Tables
 	require.Len(t, tables, 1)
-	rows := slicex.Map(tables[0].Rows, func(row procedure.BriefRow) string { return strings.Join(row.Cells[1:], " ") })
+	rows := slicex.Map(tables[0].Rows, func(row hook.BriefRow) string { return strings.Join(row.Cells[1:], " ") })
 	assert.Equal(t, []string{"中止投票 东站 停电", "恢复投票 全部投票站 已经来电"}, rows)
 	assert.Empty(t, c.count(850, nil).brief(RevokeBox).Tables)
 }

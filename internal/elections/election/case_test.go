@@ -17,6 +17,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/elections"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/slicex"
 	"gongzhi/rules"
 	"gongzhi/rules/identity"
@@ -293,7 +294,7 @@ func (r caseRules) Load(id string) (rules.Pack, error) {
 	return p.WithValues(r), err
 }
 
-func (c *testCase) check(stage procedure.Stage, change edit) procedure.Check {
+func (c *testCase) check(stage procedure.Stage, change edit) hook.Check {
 	c.t.Helper()
 	check, err := Intake(c).Check(c.t.Context(), c.edited(change), c.filer(stage), c.now)
 	require.NoError(c.t, err)
@@ -410,9 +411,9 @@ func (c *testCase) expectNotice(what, words string) {
 	assert.True(c.t, hasWords(text, words), "%q lacks %q", text, words)
 }
 
-func (c *testCase) brief(stage procedure.Stage) procedure.Brief {
+func (c *testCase) brief(stage procedure.Stage) hook.Brief {
 	c.t.Helper()
-	b, err := Intake(c).Brief(c.t.Context(), procedure.Briefing{
+	b, err := Intake(c).Brief(c.t.Context(), hook.Briefing{
 		Number: caseNumber,
 		Stage:  stage.Name,
 		Form:   c.form,

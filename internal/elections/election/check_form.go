@@ -36,7 +36,7 @@ type checker struct {
 	unsettled         bool
 	proposed, derived map[string]any
 	typedOn           calendar.Date // see reachedMilestone
-	next              string        // see procedure.Check.Next
+	next              string        // see hook.Check.Next
 }
 
 // Check runs those checks of a stage that need only the form, not the case's history or plan of days. The empty

@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/internal/elections"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/jsontree"
 	"gongzhi/internal/slicex"
 	"gongzhi/rules"
 )
@@ -135,7 +136,7 @@ func changesAt(p procedure.Progress, version json.RawMessage, part func(form []b
 	if p.Corrected == nil || version == nil {
 		return false
 	}
-	patch := procedure.NewPatch(p.Form, p.Corrected)
+	patch := jsontree.NewPatch(p.Form, p.Corrected)
 	return !reflect.DeepEqual(part(procedure.RespellCandidates(patch, version)), part(patch.Merge(version)))
 }
 

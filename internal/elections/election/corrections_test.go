@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/rules"
 )
 
@@ -132,7 +133,7 @@ func TestCorrection_DecisionsAboutPeopleAreFinal(t *testing.T) {
 func TestCorrection_AnEarlierAnswerIsCheckedWithTheNumbersOfItsDay(t *testing.T) {
 	t.Parallel()
 	c := newCase(t).importRoll("主丙 副丙").vet(listing(usual + " 主丙"))
-	past := func(stage procedure.Stage, change edit) procedure.Check {
+	past := func(stage procedure.Stage, change edit) hook.Check {
 		check, err := Intake(c).Check(procedure.Past{Case: caseNumber}.Context(t.Context()), c.edited(change),
 			c.filer(stage), c.now)
 		require.NoError(t, err)

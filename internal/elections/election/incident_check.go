@@ -11,6 +11,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/elections"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/slicex"
 	"gongzhi/rules"
 	"gongzhi/rules/identity"
@@ -63,9 +64,9 @@ type incidentChecker struct {
 // decision. For a PollRuling that names no box, it proposes the suspended box if there is only one.
 func (p Polling) CheckIncident(
 	ctx context.Context, r Records, who procedure.Filer, now time.Time,
-) (procedure.Check, error) {
+) (hook.Check, error) {
 	k, err := p.validateDecision(ctx, r, who, now)
-	check := procedure.Check{Findings: k.Findings, Derived: map[string]any{}}
+	check := hook.Check{Findings: k.Findings, Derived: map[string]any{}}
 	for _, field := range decisionFields { // the fields of an earlier decision
 		if !slices.Contains(k.stage.Asks, field) {
 			check.Derived[field] = nil

@@ -10,6 +10,9 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/elections"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/claims"
+	"gongzhi/internal/procedure/hook"
+	"gongzhi/internal/procedure/schedule"
 	"gongzhi/internal/slicex"
 	"gongzhi/rules"
 )
@@ -20,10 +23,10 @@ import (
 type intake struct{ Shared }
 
 // Intake returns the functions that validate, file and plan elections, and that write their notices.
-func Intake(r elections.Reads) procedure.Intake {
+func Intake(r elections.Reads) hook.Intake {
 	i := newIntake(r)
 	all := i.Intake()
-	all.Check, all.File = procedure.CheckParsed(Parse, i.Check), procedure.FileParsed(Parse, i.File)
+	all.Check, all.File = hook.CheckParsed(Parse, i.Check), hook.FileParsed(Parse, i.File)
 	all.Inherit, all.Winners = i.Inherit, i.Winners
 	return all
 }
@@ -31,7 +34,7 @@ func Intake(r elections.Reads) procedure.Intake {
 // Check validates the form of a new election, or of a running one at its current stage. For a new one it also plans
 // the timetable and calls ClaimCommittee, which orders concurrent requests about the same committee.
 // CheckRepeatFiling handles a new election that repeats a void one.
-func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
+func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (hook.Check, error) {
 	if who.Case != "" {
 		return form.CheckStage(ctx, i, who, now)
 	}
@@ -41,11 +44,11 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 
 	pack, cal, err := procedure.LoadLaw(ctx, i, who, PackID)
 	if err != nil {
-		return procedure.Check{}, err
+		return hook.Check{}, err
 	}
 	today := calendar.DateOf(now)
 
-	check := procedure.Check{Findings: Check(form, who.Stage, pack.Values(), today)}
+	check := hook.Check{Findings: Check(form, who.Stage, pack.Values(), today)}
 	if check.Proposed, err = proposeFiling(ctx, i, form.Community); err != nil {
 		return check, err
 	}
@@ -67,7 +70,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	check.Findings = append(check.Findings, form.RemainingFindings(plan, who.Stage, pack.Values())...)
 	for _, s := range plan.Steps {
 		if form.hasMilestone(s.Key, pack.Values()) {
-			check.Plan = append(check.Plan, procedure.PlanStep{
+			check.Plan = append(check.Plan, schedule.PlanStep{
 				Stage:       s.Key,
 				Title:       s.Title,
 				Who:         []string{milestoneActor(s.Key)},
@@ -217,7 +220,7 @@ func (i intake) checkCommunity(
 // ClaimCommittee declares a claim that orders concurrent filings of a community's elections, recalls,
 // departures and rulings.
 func ClaimCommittee(ctx context.Context, community string) error {
-	return procedure.ClaimUnit(ctx, Kind, community)
+	return claims.ClaimUnit(ctx, Kind, community)
 }
 
 // File returns the filing and the title of an election. For a running case, the facts are those that hold

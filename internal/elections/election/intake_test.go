@@ -12,13 +12,15 @@ import (
 
 	"gongzhi/internal/elections"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
+	"gongzhi/internal/procedure/schedule"
 	"gongzhi/internal/slicex"
 )
 
 func TestFiling_NamesCommunityTermChooserAndDay(t *testing.T) {
 	t.Parallel()
 	c := (&testCase{t: t, figures: newCase(t).figures}).on("2026-09-23")
-	filing := func(change edit) procedure.Check {
+	filing := func(change edit) hook.Check {
 		f := Form{Community: "0101", Term: 1, Day: day(t, "2026-11-22"), Chooser: Assembly}.InTodaysSteps()
 		change(&f)
 		return c.checkFiling(f)
@@ -140,7 +142,7 @@ func TestAnswers_PublishTheNoticesOfTheirStage(t *testing.T) {
 			want:   "",
 		},
 	} {
-		posted := test.facts.announce(test.stage.Name, test.answer, procedure.NoticeInputs{})
+		posted := test.facts.announce(test.stage.Name, test.answer, hook.NoticeInputs{})
 		got := slicex.Map(posted, func(notice procedure.Posted) string { return notice.What })
 		assert.Equal(t, test.want, strings.Join(got, " "), "%s %s", test.stage.Name, test.answer)
 	}
@@ -170,10 +172,10 @@ func TestSeries_NamesTheStageThatPublishesEachNotice(t *testing.T) {
 
 func TestForecast_AssumesOneNomineeAndNoChosenDay(t *testing.T) {
 	t.Parallel()
-	supposed := func(stage, today string, nominated int) procedure.Supposed {
+	supposed := func(stage, today string, nominated int) schedule.Supposed {
 		raw, err := json.Marshal(Facts{Nominated: nominated, Days: days(t, "nomination_to", "2026-11-01")})
 		require.NoError(t, err)
-		s, err := suppose(procedure.Supposing{Stage: stage, Day: day(t, today), Facts: raw})
+		s, err := suppose(schedule.Supposing{Stage: stage, Day: day(t, today), Facts: raw})
 		require.NoError(t, err)
 		return s
 	}

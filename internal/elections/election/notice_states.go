@@ -6,12 +6,13 @@ import (
 
 	"gongzhi/internal/elections"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 )
 
 // This file says which notices of an election or a by-election are overtaken by which.
 
-// markNotices implements procedure.Intake.MarkNotices.
-func markNotices(b *procedure.NoticeBoard) error {
+// markNotices implements hook.Intake.MarkNotices.
+func markNotices(b *hook.NoticeBoard) error {
 	if err := markMovedDays(b); err != nil {
 		return err
 	}
@@ -43,7 +44,7 @@ func markNotices(b *procedure.NoticeBoard) error {
 
 // markChangedRepresentatives marks the list of representatives as amended by each correction of the roll that has
 // changed it.
-func markChangedRepresentatives(b *procedure.NoticeBoard) error {
+func markChangedRepresentatives(b *hook.NoticeBoard) error {
 	if !b.Has(NoticeDelegates) || !b.Has(NoticeRollChanged) {
 		return nil
 	}
@@ -64,7 +65,7 @@ func markChangedRepresentatives(b *procedure.NoticeBoard) error {
 		case n.What == NoticeDelegates:
 			list, listed = n.Notice, names
 		case n.What == NoticeRollChanged && list != "" && !slices.Equal(names, listed):
-			b.Mark(list, procedure.Overtaking{State: procedure.NoticeAmended, Why: "居民代表有变动", By: n.Notice})
+			b.Mark(list, hook.Overtaking{State: hook.NoticeAmended, Why: "居民代表有变动", By: n.Notice})
 			listed = names
 		}
 	}
@@ -72,13 +73,13 @@ func markChangedRepresentatives(b *procedure.NoticeBoard) error {
 }
 
 // MarkStationChanges marks the notices with a code, which name polling stations, as amended by decisions about those.
-func MarkStationChanges(b *procedure.NoticeBoard, code string) {
+func MarkStationChanges(b *hook.NoticeBoard, code string) {
 	b.Amend(code, "投票站的安排有变", procedure.StageNames(IncidentStages())...)
 }
 
 // markMovedDays marks the notices that name a day which has moved. The periods of registration, objections and
 // nomination stay as they were announced.
-func markMovedDays(b *procedure.NoticeBoard) error {
+func markMovedDays(b *hook.NoticeBoard) error {
 	if !b.Has(NoticeNewDay, noticeNomination) {
 		return nil
 	}
@@ -106,11 +107,11 @@ func markMovedDays(b *procedure.NoticeBoard) error {
 
 // markPromisedDay marks the notices with a code, which name the day of a later step, if the election has moved before
 // the notice of that step.
-func markPromisedDay(b *procedure.NoticeBoard, code, step, day string) {
+func markPromisedDay(b *hook.NoticeBoard, code, step, day string) {
 	for _, n := range b.Find(code) {
 		if b.Next(n, NoticeNewDay, step).What == NoticeNewDay {
-			b.Mark(n.Notice, procedure.Overtaking{
-				State: procedure.NoticeAmended,
+			b.Mark(n.Notice, hook.Overtaking{
+				State: hook.NoticeAmended,
 				Why:   "选举日已变更，" + day + "按新的选举日确定",
 				By:    b.Latest(n, NoticeNewDay),
 			})

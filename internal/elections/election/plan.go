@@ -3,6 +3,7 @@ package election
 import (
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/schedule"
 	"gongzhi/rules"
 )
 
@@ -50,8 +51,8 @@ type Draft struct {
 
 // Milestone and Plan are shared by all procedures that are planned from one day.
 type (
-	Milestone = procedure.DayStep
-	Plan      = procedure.DayPlan
+	Milestone = schedule.DayStep
+	Plan      = schedule.DayPlan
 )
 
 // MakePlan computes an election's schedule from its day, with the figures of pack (for a running case, use

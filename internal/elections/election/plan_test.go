@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/schedule"
 	"gongzhi/rules"
 )
 
@@ -311,8 +312,8 @@ func TestPostponed(t *testing.T) {
 	require.Contains(t, later.Findings[0].Message, "超过 30 日，选民名单须重新核实并公布（四川省城市居民委员会选举条例第十七条）")
 
 	moves := p.Moves(later)
-	require.Contains(t, moves, procedure.DayMove{Key: RollAgain, Title: "重新核实并公布选民名单", To: roll.Day})
-	require.Contains(t, later.Moves(p), procedure.DayMove{Key: RollAgain, Title: "重新核实并公布选民名单", From: roll.Day})
+	require.Contains(t, moves, schedule.DayMove{Key: RollAgain, Title: "重新核实并公布选民名单", To: roll.Day})
+	require.Contains(t, later.Moves(p), schedule.DayMove{Key: RollAgain, Title: "重新核实并公布选民名单", From: roll.Day})
 	draft.Day, draft.Chosen[RollAgain] = first, day(t, "2026-12-01")
 	_, again = plan(t, draft).Step(RollAgain)
 	require.False(t, again, "trying an earlier day again forgets nothing and asks for nothing")
@@ -335,11 +336,11 @@ func TestAnotherDay(t *testing.T) {
 	require.NotContains(t, keys, rollKey, "a published roll does not move")
 	require.Contains(t, found(sooner), "block election.late roll", "and is now too late")
 	require.Equal(t, "公布正式候选人名单：2026年11月16日（周一） → 2026年11月9日（周一）", move(t, p.Moves(sooner), "final").String())
-	require.Equal(t, "甲：新增，2026年11月9日（周一）", procedure.DayMove{Title: "甲", To: day(t, "2026-11-09")}.String())
-	require.Equal(t, "甲：不再需要", procedure.DayMove{Title: "甲", From: day(t, "2026-11-09")}.String())
+	require.Equal(t, "甲：新增，2026年11月9日（周一）", schedule.DayMove{Title: "甲", To: day(t, "2026-11-09")}.String())
+	require.Equal(t, "甲：不再需要", schedule.DayMove{Title: "甲", From: day(t, "2026-11-09")}.String())
 }
 
-func move(t *testing.T, moves []procedure.DayMove, key string) procedure.DayMove {
+func move(t *testing.T, moves []schedule.DayMove, key string) schedule.DayMove {
 	t.Helper()
 	for _, m := range moves {
 		if m.Key == key {
@@ -347,7 +348,7 @@ func move(t *testing.T, moves []procedure.DayMove, key string) procedure.DayMove
 		}
 	}
 	require.Fail(t, "nothing moves", key)
-	return procedure.DayMove{}
+	return schedule.DayMove{}
 }
 
 // TestToday: a step whose last day is over needs another election day; one that is merely late is to be hurried.

@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/schedule"
 	"gongzhi/rules"
 )
 
@@ -34,7 +35,7 @@ func (k *planner) figure(key string) (int, procedure.Basis) {
 	if err != nil && k.err == nil {
 		k.err = fmt.Errorf("plan of an election: %w", err)
 	}
-	return int(f.Value), procedure.BasisOf(f.Source)
+	return int(f.Value), schedule.BasisOf(f.Source)
 }
 
 // milestone returns the milestone with a key, for changing it in place. An unknown key returns the first milestone.

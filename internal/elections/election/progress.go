@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/schedule"
 	"gongzhi/rules"
 )
 
@@ -156,14 +157,14 @@ func (p *progress) fixWindows(milestone reachedMilestone, windows ...window) err
 // be acted on. If other is not zero, it plans as if the election day moved there today.
 func (f Form) PlanFrom(
 	cal *calendar.Calendar, events []procedure.Event, other, today calendar.Date,
-) (procedure.DayPlan, error) {
+) (schedule.DayPlan, error) {
 	state, err := Fold(events)
 	if err != nil {
-		return procedure.DayPlan{}, err
+		return schedule.DayPlan{}, err
 	}
 	h, err := f.newHistory(state, cal)
 	if err != nil {
-		return procedure.DayPlan{}, err
+		return schedule.DayPlan{}, err
 	}
 
 	p := h.progress
@@ -172,7 +173,7 @@ func (f Form) PlanFrom(
 		f.Day = other
 		p.draft.Counting = false
 		if p, err = p.afterStage(reachedMilestone{stage: MoveDay.Name, on: today, electionDay: other}); err != nil {
-			return procedure.DayPlan{}, err
+			return schedule.DayPlan{}, err
 		}
 	}
 	if counted := len(h.Standing()); counted > 1 || (counted == 1 && (h.called || h.counting)) {

@@ -10,13 +10,14 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/schedule"
 	"gongzhi/internal/slicex"
 )
 
 // plan returns the schedule as of today, for another election day if one is given.
 func (c *testCase) plan(other string) Plan {
 	c.t.Helper()
-	in := procedure.Planning{
+	in := schedule.Planning{
 		Calendar: calendar.Official(),
 		Form:     c.form,
 		Events:   c.events,

@@ -9,6 +9,7 @@ import (
 	"gongzhi/internal/elections"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/blocks"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/slicex"
 	"gongzhi/rules"
 )
@@ -263,12 +264,12 @@ func (r removal) forPapers() elections.Removal {
 
 // addRemovals adds to b a table of everybody who has left the list or lost a seat, and a warning for each who left
 // without a ground.
-func (i Shared) addRemovals(ctx context.Context, b *procedure.Brief, in procedure.Briefing, f Form, s State) error {
+func (i Shared) addRemovals(ctx context.Context, b *hook.Brief, in hook.Briefing, f Form, s State) error {
 	all := s.listRemovals(f, in.Events)
 	struck, err := f.findStruckPeople(ctx, i, in.Number, slicex.Map(all, func(r removal) Person { return r.Person }))
-	table := procedure.BriefTable{
+	table := hook.BriefTable{
 		Title: fmt.Sprintf("提名后退出名单或丧失当选资格 %d 人次", len(all)),
-		Columns: []procedure.BriefColumn{
+		Columns: []hook.BriefColumn{
 			{Title: "职务"},
 			{Title: "姓名", Main: true},
 			{Title: "原因"},

@@ -10,6 +10,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/elections"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/rules"
 )
 
@@ -33,7 +34,7 @@ func (f Form) newRepeatHistory(
 func (f Form) CheckRepeatFiling(ctx context.Context, r interface {
 	Records
 	procedure.Units
-}, who procedure.Filer, now time.Time) (check procedure.Check, err error) {
+}, who procedure.Filer, now time.Time) (check hook.Check, err error) {
 	own, err := r.CommunitiesOf(ctx, who.Actor.Unit)
 	if err != nil || !slices.Contains(own, f.Community) {
 		check.Findings = []procedure.Finding{{

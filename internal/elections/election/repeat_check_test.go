@@ -11,6 +11,7 @@ import (
 
 	"gongzhi/internal/elections"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/rules"
 )
 
@@ -55,7 +56,7 @@ func (c *testCase) streetFiler() procedure.Filer {
 	return procedure.Filer{Actor: procedure.Actor{Unit: "01"}, Rules: caseRules(c.figures)}
 }
 
-func (c *testCase) checkFiling(f Form) procedure.Check {
+func (c *testCase) checkFiling(f Form) hook.Check {
 	c.t.Helper()
 	check, err := Intake(c).Check(c.t.Context(), c.marshal(f), c.streetFiler(), c.now)
 	require.NoError(c.t, err)

@@ -8,6 +8,8 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
+	"gongzhi/internal/procedure/schedule"
 	"gongzhi/internal/slicex"
 )
 
@@ -16,7 +18,7 @@ import (
 
 // CheckStage validates the form of a running election or by-election at a stage, and returns the derived and
 // proposed fields too.
-func (f Form) CheckStage(ctx context.Context, r Records, who procedure.Filer, now time.Time) (procedure.Check, error) {
+func (f Form) CheckStage(ctx context.Context, r Records, who procedure.Filer, now time.Time) (hook.Check, error) {
 	if IsIncident(who.Stage) {
 		return f.Polling().CheckIncident(ctx, r, who, now)
 	}
@@ -24,7 +26,7 @@ func (f Form) CheckStage(ctx context.Context, r Records, who procedure.Filer, no
 	who.Stage = continuedStage(who.Stage)
 	h, err := f.loadHistory(ctx, r, who.Case)
 	if err != nil {
-		return procedure.Check{}, err
+		return hook.Check{}, err
 	}
 
 	ch := checker{
@@ -42,7 +44,7 @@ func (f Form) CheckStage(ctx context.Context, r Records, who procedure.Filer, no
 	_, ch.past = procedure.PastOf(ctx, who.Case)
 	// a vetting has removed those who failed it, so it cannot be repeated
 	if ch.past && rulesByStage[who.Stage].deriveOnly {
-		return procedure.Check{}, nil
+		return hook.Check{}, nil
 	}
 
 	ch.form.Deceased = union(f.Deceased, h.diedBefore...)
@@ -52,7 +54,7 @@ func (f Form) CheckStage(ctx context.Context, r Records, who procedure.Filer, no
 		err = ch.checkArrangements(ctx, r, h)
 	}
 
-	return procedure.Check{
+	return hook.Check{
 		Findings: ch.Findings,
 		Proposed: ch.proposed,
 		Derived:  ch.derived,
@@ -211,5 +213,5 @@ func (f Form) Replan(ctx context.Context, r Records, who procedure.Filer, now ti
 }
 
 func daysByMilestone(plan Plan) map[string]calendar.Date {
-	return slicex.Index(plan.Steps, func(s procedure.DayStep) (string, calendar.Date) { return s.Key, s.Day })
+	return slicex.Index(plan.Steps, func(s schedule.DayStep) (string, calendar.Date) { return s.Key, s.Day })
 }

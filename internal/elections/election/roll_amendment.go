@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/elections"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/blocks"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/slicex"
 	"gongzhi/rules"
 )
@@ -242,11 +243,11 @@ func (s State) countRollCorrectionsBefore(notice procedure.Posted) (n int) {
 
 // addRollChanges adds to b the people who were struck off a roll on paper, and compares the roll's published size
 // with the counted one.
-func (s State) addRollChanges(b *procedure.Brief, f Form) {
-	table := procedure.BriefTable{
+func (s State) addRollChanges(b *hook.Brief, f Form) {
+	table := hook.BriefTable{
 		Title:   fmt.Sprintf("选民名单公布后除名 %d 人", len(f.StruckVoters)),
 		Folded:  true,
-		Columns: []procedure.BriefColumn{{Title: "姓名", Main: true}, {Title: "原因"}},
+		Columns: []hook.BriefColumn{{Title: "姓名", Main: true}, {Title: "原因"}},
 	}
 
 	for _, v := range f.StruckVoters {

@@ -10,6 +10,7 @@ import (
 
 	"gongzhi/internal/elections"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/rules"
 )
 
@@ -203,7 +204,7 @@ func (f Facts) NoticesAfter(stage string, answer procedure.Answer) (all []Notice
 }
 
 // announce returns the notices that an answer publishes, without the parts that name people.
-func (f Facts) announce(stage string, answer procedure.Answer, on procedure.NoticeInputs) []procedure.Posted {
+func (f Facts) announce(stage string, answer procedure.Answer, on hook.NoticeInputs) []procedure.Posted {
 	if IsIncident(stage) {
 		return f.Decided.Notices(answer)
 	}

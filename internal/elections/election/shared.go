@@ -6,11 +6,13 @@ import (
 
 	"gongzhi/internal/elections"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
+	"gongzhi/internal/procedure/schedule"
 	"gongzhi/rules"
 )
 
 // Shared has the form handling that regular elections and by-elections (which fill vacant seats) have in common. Each
-// of the two builds its procedure.Intake from it.
+// of the two builds its hook.Intake from it.
 type Shared struct {
 	elections.Reads
 	parse   func([]byte) (Form, error)
@@ -39,8 +41,8 @@ func Hooks(r elections.Reads) elections.Hooks {
 }
 
 // Intake returns the functions of an intake that elections and by-elections have in common.
-func (i Shared) Intake() procedure.Intake {
-	return procedure.Intake{
+func (i Shared) Intake() hook.Intake {
+	return hook.Intake{
 		// These fields change in the normal course of an election: candidates leave and are added, and days move. The
 		// staff and the stations are published again if such a change concerns them.
 		StepRules: procedure.StepRules{
@@ -54,14 +56,14 @@ func (i Shared) Intake() procedure.Intake {
 		RefusedAnswers: i.listRefusedAnswers,
 		LockedFields:   i.listLockedFields,
 		NameSubject:    i.describeDisputes,
-		Announce:       procedure.AnnounceParsed(Facts.announce),
+		Announce:       hook.AnnounceParsed(Facts.announce),
 		MarkNotices:    markNotices,
 		WriteNotice:    i.writeNotice,
 		PlanDays:       i.planDays,
 		Suppose:        suppose,
 		WarnsOnly:      warnedStages(),
 		Corrections:    i.corrections(),
-		DraftNotice:    procedure.DraftParsed(Facts.redraftNotice),
+		DraftNotice:    hook.DraftParsed(Facts.redraftNotice),
 		Matter:         i.describeMatter,
 		ApprovalForm:   i.approvalForm(),
 		Brief:          i.brief,
@@ -102,10 +104,10 @@ func (i Shared) listRefusedAnswers(
 }
 
 // planDays returns the schedule of a running case. It is empty for a by-election that has no day yet.
-func (i Shared) planDays(in procedure.Planning) (procedure.DayPlan, error) {
+func (i Shared) planDays(in schedule.Planning) (schedule.DayPlan, error) {
 	f, err := i.parse(in.Form)
 	if err != nil || (f.Day.IsZero() && in.Other.IsZero()) {
-		return procedure.DayPlan{Steps: []procedure.DayStep{}, Findings: []procedure.Finding{}}, err
+		return schedule.DayPlan{Steps: []schedule.DayStep{}, Findings: []procedure.Finding{}}, err
 	}
 	return f.PlanFrom(in.Calendar, in.Events, in.Other, in.Today)
 }

@@ -1,11 +1,14 @@
 package election
 
-import "gongzhi/internal/procedure"
+import (
+	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
+)
 
 // warnedStages returns the stages of an election or a by-election that can act on each warning: see
-// procedure.Intake.WarnsOnly. A doubt that bears on the result reaches the witness and the street's review.
-func warnedStages() procedure.WarnedStages {
-	warned := procedure.WarnedStages{}
+// hook.Intake.WarnsOnly. A doubt that bears on the result reaches the witness and the street's review.
+func warnedStages() hook.WarnedStages {
+	warned := hook.WarnedStages{}
 
 	// Only another election day changes the plan.
 	warned.Limit(nil, "election.crowded", "election.day_off")
@@ -13,7 +16,7 @@ func warnedStages() procedure.WarnedStages {
 	warned.Limit(nil, codeBase)
 	warned.Limit([]procedure.Stage{Count, Witnessing, Review}, "election.hours")
 	warned.Limit([]procedure.Stage{Vetting, Witnessing, Review},
-		"election.voters", "committee.electorate", procedure.CodeOpinionMissing)
+		"election.voters", "committee.electorate", hook.CodeOpinionMissing)
 	warned.Limit([]procedure.Stage{Vetting, Revetting, Final, Witnessing, Review},
 		"election.namesake", "election.dropped", "election.withdrawn", "election.struck", "election.organiser")
 	warned.Limit([]procedure.Stage{Place, ChangePlace, Proxies, MoreProxies, Count, Witnessing, Review},

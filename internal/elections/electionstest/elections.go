@@ -25,6 +25,7 @@ import (
 	electionstore "gongzhi/internal/elections/store"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/roll"
 	"gongzhi/internal/store"
 	"gongzhi/rules"
@@ -201,7 +202,7 @@ func With(c *servertest.Config) { configure(c, nil) }
 
 // withoutReads removes from an intake the functions that read data and are called on every page and every change of
 // staff. The intakes of these tests have no store to read from.
-func withoutReads(intake procedure.Intake) procedure.Intake {
+func withoutReads(intake hook.Intake) hook.Intake {
 	intake.FindGone = nil
 	intake.RefusedAnswers = nil
 	return intake

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/rules"
 )
 
@@ -22,7 +23,7 @@ var approvalFormFields = []string{
 
 // brief returns the candidates to the stages that judge them, the result to those that follow its second entry, and
 // each one's papers.
-func brief(_ context.Context, in procedure.Briefing) (b procedure.Brief, err error) {
+func brief(_ context.Context, in hook.Briefing) (b hook.Brief, err error) {
 	f, err := Parse(in.Form)
 	if err != nil {
 		return b, err
@@ -56,7 +57,7 @@ func brief(_ context.Context, in procedure.Briefing) (b procedure.Brief, err err
 
 // warnOfFailedMeeting adds to b why the meeting that was registered last has elected nobody, if there
 // is such a meeting.
-func (f Form) warnOfFailedMeeting(b *procedure.Brief, events []procedure.Event) error {
+func (f Form) warnOfFailedMeeting(b *hook.Brief, events []procedure.Event) error {
 	s, err := Fold(events)
 	if err != nil || f.Held.IsZero() {
 		return err
@@ -69,7 +70,7 @@ func (f Form) warnOfFailedMeeting(b *procedure.Brief, events []procedure.Event) 
 }
 
 // briefOfResult returns the result of the members' meeting: who is elected with how many votes, and to which office.
-func (f Form) briefOfResult(in procedure.Briefing) (b procedure.Brief, err error) {
+func (f Form) briefOfResult(in hook.Briefing) (b hook.Brief, err error) {
 	if len(f.Votes) == 0 {
 		return b, nil
 	}
@@ -123,9 +124,9 @@ func (f Form) briefOfResult(in procedure.Briefing) (b procedure.Brief, err error
 
 // listVotes returns the table of one vote, the most votes first. need is the number of votes that elects, or 0 in a
 // tie-break, which the most votes win. withOffices names the secretary and the deputies as such.
-func (f Form) listVotes(votes []Vote, need int64, elected []string, withOffices bool) procedure.BriefTable {
-	table := procedure.BriefTable{
-		Columns: []procedure.BriefColumn{{Title: "结果"}, {Title: "姓名", Main: true}, {Title: "得票", Numeric: true}},
+func (f Form) listVotes(votes []Vote, need int64, elected []string, withOffices bool) hook.BriefTable {
+	table := hook.BriefTable{
+		Columns: []hook.BriefColumn{{Title: "结果"}, {Title: "姓名", Main: true}, {Title: "得票", Numeric: true}},
 	}
 	if need > 0 {
 		table.BarHead = fmt.Sprintf("需 ≥ %d 票", need)
@@ -149,7 +150,7 @@ func (f Form) listVotes(votes []Vote, need int64, elected []string, withOffices 
 
 		cells := []string{result, v.Name, rules.Thousands(v.For)}
 		if need > 0 {
-			table.AddBarRow(procedure.BriefBar{Value: v.For, Need: need, Total: f.Due}, cells...)
+			table.AddBarRow(hook.BriefBar{Value: v.For, Need: need, Total: f.Due}, cells...)
 		} else {
 			table.AddRow(cells...)
 		}

@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 )
 
 func TestBrief_OfAChangeShowsWhatIsInForce(t *testing.T) {
@@ -16,7 +16,7 @@ func TestBrief_OfAChangeShowsWhatIsInForce(t *testing.T) {
 		Disqualify.Name: "应选委员 3 人，预备人选 4 人",
 		MoveDay.Name:    "当前党员大会日期：2026年11月8日（周日）",
 	} {
-		b, err := brief(t.Context(), procedure.Briefing{Stage: stage, Form: encoded(t, f)})
+		b, err := brief(t.Context(), hook.Briefing{Stage: stage, Form: encoded(t, f)})
 		require.NoError(t, err)
 		require.Equal(t, want, b.Headline)
 	}
@@ -27,7 +27,7 @@ func TestBrief_ATieBreakHasNoThreshold(t *testing.T) {
 	f := met(35, 34, 33, 30, 25, 25)
 	f.Again = []Vote{vote("戊", 20), vote("己", 17)}
 
-	b, err := brief(t.Context(), procedure.Briefing{Stage: Approval.Name, Form: encoded(t, f)})
+	b, err := brief(t.Context(), hook.Briefing{Stage: Approval.Name, Form: encoded(t, f)})
 	require.NoError(t, err)
 	require.Equal(t, "需 ≥ 24 票", b.Tables[0].BarHead)
 	require.Empty(t, b.Tables[1].BarHead)

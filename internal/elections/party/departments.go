@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/slicex"
 )
 
@@ -16,7 +17,7 @@ const departmentsField = "departments"
 
 // offerDepartments adds to check the departments that can vet, and a warning if the form names another.
 func (i intake) offerDepartments(
-	ctx context.Context, check *procedure.Check, f Form, district string, today calendar.Date,
+	ctx context.Context, check *hook.Check, f Form, district string, today calendar.Date,
 ) error {
 	able, err := i.listVettingDepartments(ctx, district, today)
 	if err != nil {

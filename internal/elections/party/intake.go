@@ -12,6 +12,9 @@ import (
 	"gongzhi/internal/elections"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/blocks"
+	"gongzhi/internal/procedure/claims"
+	"gongzhi/internal/procedure/hook"
+	"gongzhi/internal/procedure/schedule"
 	"gongzhi/internal/slicex"
 	"gongzhi/rules"
 )
@@ -22,20 +25,20 @@ import (
 type intake struct{ elections.Reads }
 
 // Intake returns the functions that validate and file elections of a Party organisation, and that write their notices.
-func Intake(r elections.Reads) procedure.Intake {
+func Intake(r elections.Reads) hook.Intake {
 	i := intake{r}
-	return procedure.Intake{
+	return hook.Intake{
 		StepRules:    procedure.StepRules{Fields: []string{"day", "unfit", "withdrawn", "deceased", "unseated"}},
-		Check:        procedure.CheckParsed(Parse, i.Check),
-		File:         procedure.FileParsed(Parse, i.File),
+		Check:        hook.CheckParsed(Parse, i.Check),
+		File:         hook.FileParsed(Parse, i.File),
 		Parties:      i.Parties,
 		WarnsOnly:    warnedStages(),
-		Announce:     procedure.AnnounceParsed(Facts.announce),
+		Announce:     hook.AnnounceParsed(Facts.announce),
 		MarkNotices:  markNotices,
 		WriteNotice:  i.WriteNotice,
 		Suppose:      i.Suppose,
 		Corrections:  corrections(),
-		DraftNotice:  procedure.DraftParsed(Facts.redraftNotice),
+		DraftNotice:  hook.DraftParsed(Facts.redraftNotice),
 		Matter:       describeMatter,
 		ApprovalForm: approvalFormFields,
 		Brief:        brief,
@@ -46,26 +49,26 @@ func Intake(r elections.Reads) procedure.Intake {
 
 // Check validates the form at its stage, and proposes the rows of a count sheet. For a new filing it also runs
 // checkMayStart and plans the timetable.
-func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
+func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (hook.Check, error) {
 	pack, err := who.Load(PackID)
 	if err != nil {
-		return procedure.Check{}, err
+		return hook.Check{}, err
 	}
 
 	var s State
 	if who.Case != "" {
 		if s, err = procedure.ReadState(ctx, i, who.Case, Fold); err != nil {
-			return procedure.Check{}, err
+			return hook.Check{}, err
 		}
 		_, s.isPast = procedure.PastOf(ctx, who.Case)
 	}
 
 	completed, knownCells, err := i.withKnownCards(ctx, form, who.Stage, s)
 	if err != nil {
-		return procedure.Check{}, err
+		return hook.Check{}, err
 	}
 
-	check := procedure.Check{Findings: Check(completed, who.Stage, pack.Values(), calendar.DateOf(now), s)}
+	check := hook.Check{Findings: Check(completed, who.Stage, pack.Values(), calendar.DateOf(now), s)}
 	check.Findings = append(check.Findings, knownCells...)
 	if check.Proposed, err = i.proposeValues(ctx, form, who, s, pack.Values(), calendar.DateOf(now)); err != nil {
 		return check, err
@@ -128,7 +131,7 @@ func (intake) Parties(_ context.Context, raw []byte) ([]procedure.Party, error) 
 func (f Form) electingCommunity(filer string) string { return cmp.Or(f.Community, filer) }
 
 // checkMayStart returns the findings that block a new election: only the community or its street may open it, and only
-// one runs at a time. It calls procedure.ClaimUnit, so that two concurrent filings for a community cannot both pass.
+// one runs at a time. It calls claims.ClaimUnit, so that two concurrent filings for a community cannot both pass.
 func (i intake) checkMayStart(
 	ctx context.Context, f Form, who procedure.Filer, now time.Time,
 ) ([]procedure.Finding, error) {
@@ -153,7 +156,7 @@ func (i intake) checkMayStart(
 		}
 	}
 
-	if err := procedure.ClaimUnit(ctx, Kind, home); err != nil {
+	if err := claims.ClaimUnit(ctx, Kind, home); err != nil {
 		return nil, err
 	}
 	running, err := i.Running(ctx, who.District, Kind)
@@ -188,14 +191,14 @@ func (i intake) checkMayStart(
 // planTimetable returns the timetable of an election filed now, if every stage uses its full period.
 func (i intake) planTimetable(
 	ctx context.Context, pack rules.Pack, who procedure.Filer, f Form, now time.Time,
-) ([]procedure.PlanStep, error) {
+) ([]schedule.PlanStep, error) {
 	cal, err := i.Calendar(ctx, "")
 	if err != nil {
 		return nil, err
 	}
 
 	home := f.electingCommunity(who.Actor.Unit)
-	t := procedure.Timetable{
+	t := schedule.Timetable{
 		Seats:       i,
 		Calendar:    cal,
 		Who:         who,

@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/elections"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/blocks"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/slicex"
 	"gongzhi/rules"
 )
@@ -76,7 +77,7 @@ func (f Facts) redraftNotice(notice procedure.Posted) procedure.Posted {
 
 // announce returns the notice that an answer publishes, if any: of a new day, of the candidates, of their
 // change or of the result.
-func (f Facts) announce(stage string, answer procedure.Answer, _ procedure.NoticeInputs) []procedure.Posted {
+func (f Facts) announce(stage string, answer procedure.Answer, _ hook.NoticeInputs) []procedure.Posted {
 	switch {
 	case stage == MoveDay.Name && answer == procedure.Submit:
 		return []procedure.Posted{f.Notice(NoticeMoved)}
@@ -124,8 +125,8 @@ func sortEachVote(rows []rules.Votes) []rules.Votes {
 	return rows
 }
 
-// markNotices implements procedure.Intake.MarkNotices.
-func markNotices(b *procedure.NoticeBoard) error {
+// markNotices implements hook.Intake.MarkNotices.
+func markNotices(b *hook.NoticeBoard) error {
 	b.ReplaceRepeated(NoticeCandidates, NoticeMoved, NoticeResult)
 	b.Amend(NoticeCandidates, "人选有变动", NoticeLeavers)
 	b.EndsWith(elections.NoticeEnded)

@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/internal/elections"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/slicex"
 	"gongzhi/rules/identity"
 )
@@ -144,10 +145,10 @@ func (f Form) describeCandidates() []elections.PartyCandidate {
 }
 
 // briefOfCandidates returns the candidates to those who vet and approve them.
-func (f Form) briefOfCandidates() (b procedure.Brief) {
+func (f Form) briefOfCandidates() (b hook.Brief) {
 	b.Headline = fmt.Sprintf("应选委员 %d 人，预备人选 %d 人", f.Seats, len(f.standing()))
-	table := procedure.BriefTable{
-		Columns: []procedure.BriefColumn{
+	table := hook.BriefTable{
+		Columns: []hook.BriefColumn{
 			{Title: "姓名", Main: true},
 			{Title: "性别"},
 			{Title: "身份证号"},

@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/rules"
 )
 
@@ -194,7 +195,7 @@ func TestMeeting(t *testing.T) {
 
 func TestMeeting_AFailedOneNeedsNoVotes(t *testing.T) {
 	t.Parallel()
-	check := func(figures string) procedure.Check {
+	check := func(figures string) hook.Check {
 		form := `{"seats": 3, "people": ["甲", "乙"], "held": "2026-11-10", "votes": [{"name": "甲"}, {"name": "乙"}], ` +
 			figures + `}`
 		return checkAt(t, recorded{}, Assembly.Name, form)
@@ -313,7 +314,7 @@ func TestAnnounce(t *testing.T) {
 		{Approval.Name, procedure.Agree, "换届：选举结果", "书记：甲"},
 	} {
 		posted, err := i.Announce([]byte(`{"title": "换届", "host": "社区党组织"}`), c.stage, c.answer,
-			procedure.NoticeInputs{})
+			hook.NoticeInputs{})
 		require.NoError(t, err)
 		if c.title == "" {
 			require.Empty(t, posted, c.stage)

@@ -8,11 +8,12 @@ import (
 
 	"gongzhi/internal/elections"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/slicex"
 )
 
 // checkAt checks a form of today's version at a stage.
-func checkAt(t *testing.T, r elections.Reads, stage, form string) procedure.Check {
+func checkAt(t *testing.T, r elections.Reads, stage, form string) hook.Check {
 	t.Helper()
 	who := procedure.Filer{Case: "XW-DZ-2026-001", Stage: stage}
 	check, err := Intake(r).Check(t.Context(), Procedure().WithDefaults([]byte(form), nil), who, today.Start())
@@ -39,7 +40,7 @@ func TestProposals_ATieIsNamedAtTheVotesAndGetsItsRows(t *testing.T) {
 	f := Form{Seats: 3, People: six[:4]}
 	f.Meeting = Meeting{Held: today, Due: 30, Present: 28, Issued: 28, Returned: 28, Votes: votes(27, 24, 16, 16)}
 	f.Again = blankVotes([]string{"丙", "丁"})
-	findWarning := func(check procedure.Check) procedure.Finding {
+	findWarning := func(check hook.Check) procedure.Finding {
 		return slicex.First(check.Findings, func(f procedure.Finding) bool { return f.Code == "party.revote" })
 	}
 

@@ -14,6 +14,8 @@ import (
 	"gongzhi/internal/elections/election"
 	"gongzhi/internal/elections/party"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
+	"gongzhi/internal/procedure/schedule"
 	"gongzhi/internal/slicex"
 )
 
@@ -74,15 +76,15 @@ func (f Form) PartyForm(community string) *party.Form {
 
 type intake struct {
 	procedure.Units
-	committee, party procedure.Intake // judge the elections of a community
+	committee, party hook.Intake // judge the elections of a community
 }
 
 // Intake returns the functions that validate and file programmes.
-func Intake(r elections.Reads) procedure.Intake {
+func Intake(r elections.Reads) hook.Intake {
 	i := intake{Units: r, committee: election.Intake(r), party: party.Intake(r)}
-	return procedure.Intake{
-		Check: procedure.CheckParsed(procedure.Decode[Form], i.Check),
-		File:  procedure.FileParsed(procedure.Decode[Form], i.File),
+	return hook.Intake{
+		Check: hook.CheckParsed(procedure.Decode[Form], i.Check),
+		File:  hook.FileParsed(procedure.Decode[Form], i.File),
 		Corrections: procedure.CorrectionRules{
 			Finals: []procedure.Final{{
 				Trigger: procedure.Trigger{
@@ -103,9 +105,9 @@ func Intake(r elections.Reads) procedure.Intake {
 // Check validates the choice of communities, each one's elections as if filed separately, and that the Party elects
 // first. It merges identical findings, names the community in those about one community, and returns the first
 // community's timetable and proposals.
-func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
+func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (hook.Check, error) {
 	if n := len(form.Communities); n < 1 || n > maxCommunities {
-		return procedure.Check{
+		return hook.Check{
 			Findings: []procedure.Finding{{
 				Level:   procedure.Block,
 				Code:    "form.required",
@@ -116,7 +118,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	}
 
 	if len(slices.Compact(slices.Sorted(slices.Values(form.Communities)))) < len(form.Communities) {
-		return procedure.Check{
+		return hook.Check{
 			Findings: []procedure.Finding{{
 				Level:   procedure.Block,
 				Code:    "election.community",
@@ -128,13 +130,13 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 
 	names, err := i.UnitNames(ctx, form.Communities...)
 	if err != nil {
-		return procedure.Check{}, err
+		return hook.Check{}, err
 	}
 	if foreign, err := i.checkOwnCommunities(ctx, form, names, who); err != nil || foreign != nil {
-		return procedure.Check{Findings: foreign}, err
+		return hook.Check{Findings: foreign}, err
 	}
 
-	var all procedure.Check
+	var all hook.Check
 	for n, community := range form.Communities {
 		check, err := checkAsFiled(ctx, i.committee, form.ElectionForm(community), who, now)
 		if err != nil {
@@ -172,7 +174,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 
 // proposePartyFields adds to a programme's check what a Party election has proposed, and a day for the members' meeting
 // that leaves a week for its approval before the residents' nominations begin.
-func proposePartyFields(check *procedure.Check, ofParty map[string]any, today calendar.Date) {
+func proposePartyFields(check *hook.Check, ofParty map[string]any, today calendar.Date) {
 	const daysForApproval = 7
 	for field, own := range partyFields {
 		if value, has := ofParty[field]; has {
@@ -180,7 +182,7 @@ func proposePartyFields(check *procedure.Check, ofParty map[string]any, today ca
 		}
 	}
 
-	step := slicex.First(check.Plan, func(s procedure.PlanStep) bool { return s.Stage == "nomination_from" })
+	step := slicex.First(check.Plan, func(s schedule.PlanStep) bool { return s.Stage == "nomination_from" })
 	nominations, err := calendar.ParseDate(step.DueDay)
 	if err != nil { // there is no timetable until the election day is chosen
 		return
@@ -222,11 +224,11 @@ func (i intake) checkOwnCommunities(
 
 // checkAsFiled validates one community's application as if a user had filed it.
 func checkAsFiled(
-	ctx context.Context, i procedure.Intake, form any, who procedure.Filer, now time.Time,
-) (procedure.Check, error) {
+	ctx context.Context, i hook.Intake, form any, who procedure.Filer, now time.Time,
+) (hook.Check, error) {
 	raw, err := json.Marshal(form)
 	if err != nil {
-		return procedure.Check{}, err
+		return hook.Check{}, err
 	}
 	return i.Check(ctx, raw, who, now)
 }
@@ -251,12 +253,12 @@ func mapFindings(findings []procedure.Finding, community string, fields map[stri
 
 // checkPartyFirst warns if the Party members' meeting is not before the residents' nominations, unless the rule pack
 // allows any order.
-func (f Form) checkPartyFirst(r procedure.Rules, plan []procedure.PlanStep) ([]procedure.Finding, error) {
+func (f Form) checkPartyFirst(r procedure.Rules, plan []schedule.PlanStep) ([]procedure.Finding, error) {
 	pack, err := r.Load(election.PackID)
 	if err != nil || f.Parts != Both || pack.Values()[election.OrderFigure] == election.AnyOrder {
 		return nil, err
 	}
-	i := slices.IndexFunc(plan, func(s procedure.PlanStep) bool { return s.Stage == "nomination_from" })
+	i := slices.IndexFunc(plan, func(s schedule.PlanStep) bool { return s.Stage == "nomination_from" })
 	if i < 0 || f.PartyDay.IsZero() || f.PartyDay.String() < plan[i].DueDay {
 		return nil, nil
 	}

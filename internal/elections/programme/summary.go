@@ -11,6 +11,7 @@ import (
 	"gongzhi/internal/elections/election"
 	"gongzhi/internal/elections/party"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/rules"
 )
 
@@ -158,14 +159,14 @@ func describeTurnout(took, all int64) string {
 }
 
 // brief returns the results of the elections to the street's summary and to the approval form.
-func (s summaries) brief(ctx context.Context, in procedure.Briefing) (b procedure.Brief, err error) {
+func (s summaries) brief(ctx context.Context, in hook.Briefing) (b hook.Brief, err error) {
 	if in.Stage == Again.Name {
 		return b, nil
 	}
 
 	summary, err := s.summarize(ctx, in.Events)
-	table := procedure.BriefTable{
-		Columns: []procedure.BriefColumn{
+	table := hook.BriefTable{
+		Columns: []hook.BriefColumn{
 			{Title: "社区", Main: true},
 			{Title: "班子"},
 			{Title: "结果"},

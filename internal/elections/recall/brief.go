@@ -4,7 +4,7 @@ import (
 	"context"
 	"fmt"
 
-	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/rules"
 )
 
@@ -18,10 +18,10 @@ var approvalFormFields = []string{
 
 // brief returns the summary that a task shows. The official who checks the residents' petition sees the share that
 // has signed, and the stages after the vote see its result.
-func (i intake) brief(ctx context.Context, in procedure.Briefing) (procedure.Brief, error) {
+func (i intake) brief(ctx context.Context, in hook.Briefing) (hook.Brief, error) {
 	f, err := Parse(in.Form)
 	if err != nil {
-		return procedure.Brief{}, err
+		return hook.Brief{}, err
 	}
 
 	switch in.Stage {
@@ -30,7 +30,7 @@ func (i intake) brief(ctx context.Context, in procedure.Briefing) (procedure.Bri
 	case Change.Name:
 		s, err := Fold(in.Events)
 		if err != nil {
-			return procedure.Brief{}, err
+			return hook.Brief{}, err
 		}
 		b := s.Brief(f.Mode, nil)
 		err = i.warnOfLeavers(ctx, &b, in.Number)
@@ -40,18 +40,18 @@ func (i intake) brief(ctx context.Context, in procedure.Briefing) (procedure.Bri
 		return s.Brief(f.Mode, nil), err
 	}
 
-	return procedure.Brief{}, nil
+	return hook.Brief{}, nil
 }
 
 // briefOfPetition compares the signatures with the share that the law demands. It is empty if the figures
 // cannot be compared.
-func (f Form) briefOfPetition() (b procedure.Brief) {
+func (f Form) briefOfPetition() (b hook.Brief) {
 	test, err := rules.RecallPetition(f.By, f.Signed, f.All)
 	if err != nil {
 		return b
 	}
-	bar := procedure.BriefBar{Value: test.Part, Need: test.Least(test.Whole), Total: test.Whole}
-	table := procedure.NewTestTable()
+	bar := hook.BriefBar{Value: test.Part, Need: test.Least(test.Whole), Total: test.Whole}
+	table := hook.NewTestTable()
 	table.AddTest(bar, fmt.Sprintf("联名 %s/%s", rules.Thousands(bar.Value), rules.Thousands(bar.Total)),
 		rules.Thousands(bar.Need))
 	b.Headline, b.Note = fmt.Sprintf("联名要求罢免 %d 人", len(f.People)), "联名主体："+f.By.Label()

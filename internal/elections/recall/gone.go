@@ -9,6 +9,7 @@ import (
 	"gongzhi/internal/elections"
 	"gongzhi/internal/elections/committee"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/slicex"
 	"gongzhi/rules"
 )
@@ -114,7 +115,7 @@ func (i intake) refuseWithLeavers(
 }
 
 // warnOfLeavers warns the street, before it publishes who is recalled, of each member who has already left office.
-func (i intake) warnOfLeavers(ctx context.Context, b *procedure.Brief, number string) error {
+func (i intake) warnOfLeavers(ctx context.Context, b *hook.Brief, number string) error {
 	leavers, _, err := i.listLeavers(ctx, number)
 	for _, name := range leavers {
 		b.Findings.Warn("recall.left", "",

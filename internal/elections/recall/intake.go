@@ -14,6 +14,8 @@ import (
 	"gongzhi/internal/elections/election"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/blocks"
+	"gongzhi/internal/procedure/hook"
+	"gongzhi/internal/procedure/schedule"
 	"gongzhi/rules"
 )
 
@@ -23,22 +25,22 @@ import (
 type intake struct{ committee.Reads }
 
 // Intake returns the functions that validate, file and plan recalls, and that write their notices.
-func Intake(r elections.Reads) procedure.Intake {
+func Intake(r elections.Reads) hook.Intake {
 	i := intake{r}
-	return procedure.Intake{
+	return hook.Intake{
 		// These fields change in the normal course of a recall: the day can move, and a repeated vote has its own.
 		StepRules:      procedure.StepRules{Fields: []string{"day", "next", "hours"}},
-		Check:          procedure.CheckParsed(Parse, i.Check),
-		File:           procedure.FileParsed(Parse, i.File),
+		Check:          hook.CheckParsed(Parse, i.Check),
+		File:           hook.FileParsed(Parse, i.File),
 		WarnsOnly:      warnedStages(),
 		Parties:        i.Parties,
-		Announce:       procedure.AnnounceParsed(Facts.announce),
+		Announce:       hook.AnnounceParsed(Facts.announce),
 		MarkNotices:    markNotices,
 		WriteNotice:    i.WriteNotice,
 		PlanDays:       i.PlanDays,
 		Suppose:        i.Suppose,
 		Corrections:    corrections(Hooks(r)),
-		DraftNotice:    procedure.DraftParsed(Facts.redraftNotice),
+		DraftNotice:    hook.DraftParsed(Facts.redraftNotice),
 		Matter:         describeMatter,
 		ApprovalForm:   approvalFormFields,
 		Brief:          i.brief,
@@ -64,9 +66,9 @@ func pollingHours(raw []byte) (string, error) {
 }
 
 // Check validates the form at its stage against the committee and earlier recalls, and proposes values for empty
-// fields. It declares a procedure.Claim on the committee. For a new filing it also requires the community or its street
+// fields. It declares a claims.Claim on the committee. For a new filing it also requires the community or its street
 // as filer, and plans the timetable.
-func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
+func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (hook.Check, error) {
 	if election.IsIncident(who.Stage) {
 		return form.polling().CheckIncident(ctx, i, who, now)
 	}
@@ -74,16 +76,16 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	var against Context
 	var err error
 	if against.Context, err = committee.LoadContext(ctx, i, form.Community, who, now); err != nil {
-		return procedure.Check{}, err
+		return hook.Check{}, err
 	}
 
 	if form.Community != "" {
 		if against.Earlier, err = i.listEarlierRecalls(ctx, form.Community, who.Case, against.Figures); err != nil {
-			return procedure.Check{}, err
+			return hook.Check{}, err
 		}
 	}
 
-	check := procedure.Check{Findings: Examine(form, who.Stage, against)}
+	check := hook.Check{Findings: Examine(form, who.Stage, against)}
 	if propose := rulesByStage[who.Stage].propose; propose != nil {
 		check.Proposed = propose(form, against.Context)
 	}
@@ -146,7 +148,7 @@ func (i intake) membersLeft(ctx context.Context, number string, raw []byte) (ele
 }
 
 // listEarlierRecalls returns the community's open or failed recalls, except the case self. It declares a
-// procedure.Claim on the committee.
+// claims.Claim on the committee.
 func (i intake) listEarlierRecalls(
 	ctx context.Context, community, self string, figures map[string]int64,
 ) ([]Earlier, error) {
@@ -199,7 +201,7 @@ func (i intake) narrowToFailed(ctx context.Context, e Earlier, figures map[strin
 // timetable returns the steps of the case with their due days if every stage uses its full period.
 func (i intake) timetable(
 	ctx context.Context, f Form, who procedure.Filer, c committee.Context, now time.Time,
-) ([]procedure.PlanStep, error) {
+) ([]schedule.PlanStep, error) {
 	if f.Community == "" {
 		return nil, nil
 	}
@@ -209,7 +211,7 @@ func (i intake) timetable(
 		return nil, err
 	}
 
-	t := procedure.Timetable{
+	t := schedule.Timetable{
 		Seats:       i,
 		Calendar:    cal,
 		Who:         who,
@@ -227,7 +229,7 @@ func (i intake) timetable(
 	}
 
 	if latest := f.lastVotingDay(c.Figures); !latest.IsZero() {
-		t.Plan = append(t.Plan, procedure.PlanStep{
+		t.Plan = append(t.Plan, schedule.PlanStep{
 			Stage:  Count.Name,
 			Title:  "投票表决",
 			Who:    []string{by},
@@ -284,7 +286,7 @@ func (i intake) File(
 
 // announce returns the notice that an answer publishes: of the vote, a station incident, a repeated vote, the
 // result or the vacancy.
-func (f Facts) announce(stage string, answer procedure.Answer, on procedure.NoticeInputs) []procedure.Posted {
+func (f Facts) announce(stage string, answer procedure.Answer, on hook.NoticeInputs) []procedure.Posted {
 	street := on.Signed != "" && on.Signed == f.Street
 	switch {
 	case election.IsIncident(stage):
@@ -357,13 +359,13 @@ func (f Form) noticeBody(notice procedure.Posted, s State) blocks.Body {
 
 // PlanDays returns the schedule of a recall, whose only step is the vote. It warns if a first vote is
 // after the legal limit.
-func (intake) PlanDays(in procedure.Planning) (procedure.DayPlan, error) {
+func (intake) PlanDays(in schedule.Planning) (schedule.DayPlan, error) {
 	f, err := Parse(in.Form)
 	if err != nil {
-		return procedure.DayPlan{}, err
+		return schedule.DayPlan{}, err
 	}
 
-	vote := procedure.DayStep{
+	vote := schedule.DayStep{
 		Key:    election.Vote,
 		Title:  "投票表决",
 		Stage:  Witnesses.Name,
@@ -391,5 +393,5 @@ func (intake) PlanDays(in procedure.Planning) (procedure.DayPlan, error) {
 			vote.Latest.Long(), in.Filed.Sources.Citation("recall_vote"))
 	}
 
-	return procedure.DayPlan{Steps: []procedure.DayStep{vote}, Findings: findings}, nil
+	return schedule.DayPlan{Steps: []schedule.DayStep{vote}, Findings: findings}, nil
 }

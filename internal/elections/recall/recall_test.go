@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/elections/committee"
 	"gongzhi/internal/elections/election"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/rules"
 )
 
@@ -431,7 +432,7 @@ func TestAnnounce(t *testing.T) {
 	require.NoError(t, err)
 	signed := ""
 	hangs := func(stage procedure.Stage, answer procedure.Answer, today string) procedure.Posted {
-		hung, err := Intake(nil).Announce(facts, stage.Name, answer, procedure.NoticeInputs{
+		hung, err := Intake(nil).Announce(facts, stage.Name, answer, hook.NoticeInputs{
 			Now:     day(t, today).Start(),
 			Figures: against.Figures,
 			Counted: procedure.Counted{Filled: 1},

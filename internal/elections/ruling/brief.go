@@ -8,6 +8,7 @@ import (
 	"gongzhi/internal/elections"
 	"gongzhi/internal/elections/election"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/rules"
 )
 
@@ -19,7 +20,7 @@ var (
 
 // brief returns the summary that the deciding official sees with a task: the result of the disputed election as
 // the rulings have left it, which is public.
-func (i intake) brief(ctx context.Context, in procedure.Briefing) (b procedure.Brief, err error) {
+func (i intake) brief(ctx context.Context, in hook.Briefing) (b hook.Brief, err error) {
 	f, err := Parse(in.Form)
 	if err != nil || f.Election == "" || in.Stage == "" {
 		return b, err

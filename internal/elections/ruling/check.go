@@ -12,6 +12,7 @@ import (
 	"gongzhi/internal/elections/committee"
 	"gongzhi/internal/elections/election"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/schedule"
 	"gongzhi/rules"
 )
 
@@ -30,7 +31,7 @@ type checker struct {
 	today calendar.Date
 
 	proposed, derived map[string]any
-	plan              []procedure.PlanStep
+	plan              []schedule.PlanStep
 }
 
 func isBlank(text string) bool { return strings.TrimSpace(text) == "" }
@@ -110,7 +111,7 @@ func (ch *checker) checkFiling(ctx context.Context, complains bool) error {
 
 // planTimetable sets ch.plan to the deciding stage, with its due day counted from the receipt of the complaint.
 func (ch *checker) planTimetable(ctx context.Context) error {
-	t := procedure.Timetable{
+	t := schedule.Timetable{
 		Seats:       ch.reads,
 		Calendar:    ch.cal,
 		Who:         ch.who,

@@ -11,6 +11,8 @@ import (
 	"gongzhi/internal/elections/election"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/blocks"
+	"gongzhi/internal/procedure/hook"
+	"gongzhi/internal/procedure/schedule"
 	"gongzhi/internal/slicex"
 	"gongzhi/rules"
 )
@@ -247,7 +249,7 @@ func (f Facts) Notices(stage string, a procedure.Answer, figures map[string]int6
 }
 
 // announce returns the notices that an answer publishes: of an annulment, and of the decision on a complaint.
-func (f Facts) announce(stage string, answer procedure.Answer, on procedure.NoticeInputs) []procedure.Posted {
+func (f Facts) announce(stage string, answer procedure.Answer, on hook.NoticeInputs) []procedure.Posted {
 	return f.Notices(stage, answer, on.Figures)
 }
 
@@ -266,7 +268,7 @@ func (intake) WriteNotice(notice procedure.Posted, raw []byte, _ []procedure.Eve
 }
 
 // Suppose tells a forecast which answers are unknown: what will be declared void, and the day of the new vote.
-func (intake) Suppose(s procedure.Supposing) (procedure.Supposed, error) {
+func (intake) Suppose(s schedule.Supposing) (schedule.Supposed, error) {
 	unknown := []string{Street.Reseat.Name, District.Reseat.Name, Street.Annul.Name, District.Annul.Name, Repeat.Name}
-	return procedure.Supposed{Unknown: slices.Contains(unknown, s.Stage)}, nil
+	return schedule.Supposed{Unknown: slices.Contains(unknown, s.Stage)}, nil
 }

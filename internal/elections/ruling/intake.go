@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/elections/committee"
 	"gongzhi/internal/elections/election"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/slicex"
 )
 
@@ -25,30 +26,30 @@ type intake struct {
 }
 
 // ComplaintIntake returns the functions that validate and file complaints, and that write their notices.
-func ComplaintIntake(r elections.Reads) procedure.Intake { return intake{r, Complaints}.asIntake() }
+func ComplaintIntake(r elections.Reads) hook.Intake { return intake{r, Complaints}.asIntake() }
 
 // AnnulmentIntake returns the functions that validate and file annulments, and that write their notices.
-func AnnulmentIntake(r elections.Reads) procedure.Intake { return intake{r, Annulments}.asIntake() }
+func AnnulmentIntake(r elections.Reads) hook.Intake { return intake{r, Annulments}.asIntake() }
 
-func (i intake) asIntake() procedure.Intake {
-	return procedure.Intake{
-		Check:       procedure.CheckParsed(Parse, i.Check),
-		File:        procedure.FileParsed(Parse, i.File),
+func (i intake) asIntake() hook.Intake {
+	return hook.Intake{
+		Check:       hook.CheckParsed(Parse, i.Check),
+		File:        hook.FileParsed(Parse, i.File),
 		Inherit:     i.Inherit,
 		Parties:     i.Parties,
-		Announce:    procedure.AnnounceParsed(Facts.announce),
-		MarkNotices: procedure.KeepAllNotices,
+		Announce:    hook.AnnounceParsed(Facts.announce),
+		MarkNotices: hook.KeepAllNotices,
 		WriteNotice: i.WriteNotice,
 		Suppose:     i.Suppose,
 		Corrections: corrections(),
-		DraftNotice: procedure.DraftParsed(Facts.redraftNotice),
+		DraftNotice: hook.DraftParsed(Facts.redraftNotice),
 		Matter:      describeMatter,
 		Brief:       i.brief,
 	}
 }
 
 // Check validates the form at its stage: the filing, what is declared void, or the day of the repeated election.
-func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
+func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (hook.Check, error) {
 	ch := checker{
 		Form:     form,
 		reads:    i.Reads,
@@ -60,7 +61,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 
 	var err error
 	if ch.pack, ch.cal, err = procedure.LoadLaw(ctx, i, who, election.PackID); err != nil {
-		return procedure.Check{}, err
+		return hook.Check{}, err
 	}
 
 	switch who.Stage {
@@ -74,7 +75,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 		err = ch.checkAnnulment(ctx)
 	}
 
-	return procedure.Check{Findings: ch.Findings, Proposed: ch.proposed, Derived: ch.derived, Plan: ch.plan}, err
+	return hook.Check{Findings: ch.Findings, Proposed: ch.proposed, Derived: ch.derived, Plan: ch.plan}, err
 }
 
 // Inherit copies into a request for review the complaint's Accused and AgainstStreet, and its complainant unless

@@ -15,6 +15,8 @@ import (
 	"gongzhi/internal/elections/election"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/blocks"
+	"gongzhi/internal/procedure/hook"
+	"gongzhi/internal/procedure/schedule"
 )
 
 // This file declares the procedure that postpones the regular elections of communities, and so extends the terms of
@@ -144,17 +146,17 @@ func (p Postponing) Notice() procedure.Posted {
 type postponer struct{ committee.Reads }
 
 // PostponementIntake returns the functions that validate and file postponements, and that write their notice.
-func PostponementIntake(r elections.Reads) procedure.Intake {
+func PostponementIntake(r elections.Reads) hook.Intake {
 	i := postponer{r}
-	return procedure.Intake{
-		Check:          procedure.CheckParsed(procedure.Decode[Request], i.Check),
-		File:           procedure.FileParsed(procedure.Decode[Request], i.File),
+	return hook.Intake{
+		Check:          hook.CheckParsed(procedure.Decode[Request], i.Check),
+		File:           hook.FileParsed(procedure.Decode[Request], i.File),
 		RefusedAnswers: i.RefusedAnswers,
-		Announce:       procedure.AnnounceParsed(Postponing.announce),
-		MarkNotices:    procedure.KeepAllNotices,
+		Announce:       hook.AnnounceParsed(Postponing.announce),
+		MarkNotices:    hook.KeepAllNotices,
 		WriteNotice:    i.WriteNotice,
 		Corrections:    postponementCorrections(),
-		DraftNotice: procedure.DraftParsed(func(p Postponing, _ procedure.Posted) procedure.Posted {
+		DraftNotice: hook.DraftParsed(func(p Postponing, _ procedure.Posted) procedure.Posted {
 			return p.Notice()
 		}),
 		Matter: describePostponement,
@@ -169,7 +171,7 @@ func PostponementHooks(r elections.Reads) elections.Hooks {
 
 // Check validates the reason and dates of a request, and each community's term and running elections. It also
 // plans the timetable.
-func (i postponer) Check(ctx context.Context, f Request, who procedure.Filer, now time.Time) (procedure.Check, error) {
+func (i postponer) Check(ctx context.Context, f Request, who procedure.Filer, now time.Time) (hook.Check, error) {
 	var found procedure.Findings
 	today := calendar.DateOf(now)
 	if isBlank(f.Reason) {
@@ -190,33 +192,33 @@ func (i postponer) Check(ctx context.Context, f Request, who procedure.Filer, no
 
 	own, err := i.CommunitiesOf(ctx, who.Actor.Unit)
 	if err != nil {
-		return procedure.Check{}, err
+		return hook.Check{}, err
 	}
 
 	n := len(f.Communities)
 	if n == 0 || len(slices.Compact(slices.Sorted(slices.Values(f.Communities)))) < n ||
 		slices.ContainsFunc(f.Communities, func(c string) bool { return !slices.Contains(own, c) }) {
 		found.Block("election.community", "communities", "请选择本街道的社区，且不得重复")
-		return procedure.Check{Findings: found}, nil
+		return hook.Check{Findings: found}, nil
 	}
 
 	names, err := i.UnitNames(ctx, f.Communities...)
 	if err != nil {
-		return procedure.Check{}, err
+		return hook.Check{}, err
 	}
 	for n, name := range names {
 		if err := i.checkCommunity(ctx, &found, f, f.Communities[n], name); err != nil {
-			return procedure.Check{}, err
+			return hook.Check{}, err
 		}
 	}
 
 	pack, cal, err := procedure.LoadLaw(ctx, i, who, election.PackID)
 	if err != nil {
-		return procedure.Check{}, err
+		return hook.Check{}, err
 	}
-	t := procedure.Timetable{Seats: i, Calendar: cal, Who: who, Figures: pack.Values(), Sources: pack.Local}
+	t := schedule.Timetable{Seats: i, Calendar: cal, Who: who, Figures: pack.Values(), Sources: pack.Local}
 	t.Stage(ctx, Approve, now)
-	return procedure.Check{Findings: found, Plan: t.Plan}, t.Err
+	return hook.Check{Findings: found, Plan: t.Plan}, t.Err
 }
 
 // checkCommunity adds to found the conflicts of request f with one community's term, pending postponements and
@@ -322,7 +324,7 @@ func (i postponer) RefusedAnswers(
 }
 
 // listRunningElections returns a community's open committee elections, and its open Party elections whose meeting has
-// not been held. It declares a procedure.Claim on the community's committee.
+// not been held. It declares a claims.Claim on the community's committee.
 func (i postponer) listRunningElections(ctx context.Context, community string) (all []runningElection, err error) {
 	filed, err := i.Concerning(ctx, community, partyKind) // one that the community filed itself does not name it
 	if err != nil {
@@ -422,7 +424,7 @@ func (i postponer) File(
 }
 
 // announce returns the notice of the postponement if the answer approves it, and otherwise nil.
-func (p Postponing) announce(stage string, answer procedure.Answer, _ procedure.NoticeInputs) []procedure.Posted {
+func (p Postponing) announce(stage string, answer procedure.Answer, _ hook.NoticeInputs) []procedure.Posted {
 	if stage != Approve.Name || answer != procedure.Agree {
 		return nil
 	}

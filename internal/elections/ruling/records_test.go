@@ -14,6 +14,7 @@ import (
 	"gongzhi/internal/elections"
 	"gongzhi/internal/elections/election"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/slicex"
 	"gongzhi/rules"
 )
@@ -207,7 +208,7 @@ func at(stage procedure.Stage) procedure.Filer {
 }
 
 // expect asserts the findings of a check. Each line of want is a level, a code and some words of the message.
-func (r *records) expect(in procedure.Intake, who procedure.Filer, form any, want ...string) procedure.Check {
+func (r *records) expect(in hook.Intake, who procedure.Filer, form any, want ...string) hook.Check {
 	r.t.Helper()
 	check, err := in.Check(r.t.Context(), r.marshal(form), who, r.today.Start())
 	require.NoError(r.t, err)
@@ -224,7 +225,7 @@ func (r *records) expect(in procedure.Intake, who procedure.Filer, form any, wan
 }
 
 // expectOf is expect for a complaint about the election. It fills in the community, the election and the points.
-func (r *records) expectOf(who procedure.Filer, f Form, want ...string) procedure.Check {
+func (r *records) expectOf(who procedure.Filer, f Form, want ...string) hook.Check {
 	r.t.Helper()
 	f.Community = "0101"
 	f.Election = "XJ-1"

@@ -7,6 +7,7 @@ import (
 	"gongzhi/internal/elections/election"
 	electionstore "gongzhi/internal/elections/store"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/store"
 	"gongzhi/internal/store/storetest"
 	"gongzhi/test/pgtest"
@@ -23,7 +24,7 @@ func TestPostgres(t *testing.T) {
 }
 
 func withElections(o *store.Options) {
-	o.Intakes = map[procedure.Kind]procedure.Intake{election.Kind: election.Intake(nil)}
+	o.Intakes = map[procedure.Kind]hook.Intake{election.Kind: election.Intake(nil)}
 	o.Catalog = []procedure.Procedure{election.Procedure()}
 }
 

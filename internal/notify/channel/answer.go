@@ -9,7 +9,7 @@ import (
 
 	"gongzhi/internal/notify"
 	"gongzhi/internal/platform/retry"
-	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/plaintext"
 )
 
 // This file interprets the responses of the group chat robots of DingTalk (钉钉), WeCom (企业微信) and Feishu (飞书),
@@ -93,5 +93,5 @@ func cleanVendorText(words string) string {
 		}
 		return r
 	}, words))
-	return procedure.Excerpt(words, maxVendorText)
+	return plaintext.Excerpt(words, maxVendorText)
 }

@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/slicex"
 )
 
@@ -16,7 +17,7 @@ func TestThePayerReadsOnlyTheMeetingsDecisionWithItsTrueDay(t *testing.T) {
 	p.Definition = ""
 	p.Stages[1].Advises, p.Stages[2].Decides = true, true
 	describe := func(events ...procedure.Event) []string {
-		payment := NewPayment(p, procedure.Intake{}, filed(five, events...), p.Stages[3],
+		payment := NewPayment(p, hook.Intake{}, filed(five, events...), p.Stages[3],
 			procedure.Set{}, person("payer"), nil)
 		return slicex.Map(payment.DescribeApprovals(), func(f procedure.Finding) string { return f.Message })
 	}
@@ -49,7 +50,7 @@ func TestTheAdviserOfAMeetingIsASecondPerson(t *testing.T) {
 	p.Stages[1].Advises, p.Stages[2].Decides = true, true
 	p.Stages[3].Pays = &procedure.Payout{Amount: "sum"}
 	doubts := func(events ...procedure.Event) []string {
-		payment := NewPayment(p, procedure.Intake{}, filed(five, events...), p.Stages[3],
+		payment := NewPayment(p, hook.Intake{}, filed(five, events...), p.Stages[3],
 			procedure.Set{}, person("payer"), nil)
 		return slicex.Map(payment.Doubts(), func(f procedure.Finding) string { return f.Code })
 	}

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/slicex"
 )
 
@@ -103,7 +104,7 @@ func TestWhoReviewsAPaymentIsNotItsPayer(t *testing.T) {
 	stage.Pays = &procedure.Payout{Amount: "sum", Reviewed: procedure.FieldValue{Field: "step", Is: "review"}}
 	doubts := func(form string) []string {
 		events := filed(form, answer("head", "first", form))
-		return codesOf(NewPayment(p, procedure.Intake{}, events, stage, procedure.Set{}, person("head"), nil).Doubts())
+		return codesOf(NewPayment(p, hook.Intake{}, events, stage, procedure.Set{}, person("head"), nil).Doubts())
 	}
 
 	require.Empty(t, doubts(`{"sum":500,"step":"review"}`))

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/finance"
 	"gongzhi/internal/slicex"
 )
 
@@ -12,11 +13,11 @@ import (
 // order of its fields. Published definitions depend on these rules.
 
 // titleOf returns a field's title. It reads the schema at its first call.
-func (t *Trail) titleOf(field string) procedure.FieldTitle {
+func (t *Trail) titleOf(field string) finance.FieldTitle {
 	if t.titles == nil {
 		t.titles, _ = t.proc.Fields()
 	}
-	return procedure.FieldTitle(cmp.Or(t.titles[field], field))
+	return finance.FieldTitle(cmp.Or(t.titles[field], field))
 }
 
 // GuessRecipients returns the fields that are titled as the payee's name or account. The Payees of such a definition

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 )
 
 // playPayment returns the payment at the last of some steps, which semicolons separate. A step is a stage's name and
@@ -69,7 +70,7 @@ func playPayment(t *testing.T, steps string, edits ...func(*procedure.Procedure)
 
 	last := len(events) - 1
 	stage = p.Stages[len(p.Stages)-1]
-	return NewPayment(p, procedure.Intake{}, filed(string(events[0].Fields), events[1:last]...), stage,
+	return NewPayment(p, hook.Intake{}, filed(string(events[0].Fields), events[1:last]...), stage,
 		procedure.Set{}, person("payer"),
 		events[last].Fields)
 }

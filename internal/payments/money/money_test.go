@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/slicex"
 )
 
@@ -177,7 +178,7 @@ func TestDoubtsAboutAPayment(t *testing.T) {
 		"a case that somebody has added": {filed(five, joined, left), CodeUnapproved},
 	} {
 		p := sampleProcedure()
-		doubts := NewPayment(p, procedure.Intake{}, test.events, p.Stages[3],
+		doubts := NewPayment(p, hook.Intake{}, test.events, p.Stages[3],
 			procedure.Set{}, person("payer"), nil).Doubts()
 		require.Equal(t, test.want,
 			strings.Join(slicex.Map(doubts, func(f procedure.Finding) string { return f.Code }), " "), name)
@@ -187,7 +188,7 @@ func TestDoubtsAboutAPayment(t *testing.T) {
 func TestADoubtQuotesNoHiddenAmount(t *testing.T) {
 	t.Parallel()
 	p := sampleProcedure()
-	payment := NewPayment(p, procedure.Intake{}, filed(five), p.Stages[3],
+	payment := NewPayment(p, hook.Intake{}, filed(five), p.Stages[3],
 		procedure.Set{}, person("payer"), json.RawMessage(nine))
 	require.Contains(t, payment.Doubts()[0].Message, "9.00")
 	payment.Hidden = []string{"sum"}

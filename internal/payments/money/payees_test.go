@@ -10,6 +10,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 )
 
 func TestATransferEndsOnlyTheDoubtsAboutThePayeeOfItsDay(t *testing.T) {
@@ -57,7 +58,7 @@ func TestATransferEndsOnlyTheDoubtsAboutThePayeeOfItsDay(t *testing.T) {
 	} {
 		all := append(events{answer("head", "first", ""), opened(1, "a")}, test.events...)
 		all = filed(`{"sum":500,"name":"甲","account":"1"}`, all...)
-		next := NewPayment(p, procedure.Intake{}, all, p.Stages[3], procedure.Set{}, person("payer"), nil)
+		next := NewPayment(p, hook.Intake{}, all, p.Stages[3], procedure.Set{}, person("payer"), nil)
 		doubts := fmt.Sprint(next.Doubts())
 		assert.Equal(t, test.isFormer, strings.Contains(doubts, "原收款人"), name)
 		assert.Equal(t, test.isUnagreed, strings.Contains(doubts, "修改后，未经他人批准"), name)

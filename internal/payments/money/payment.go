@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/rules"
 )
 
@@ -49,7 +50,7 @@ type Payment struct {
 // period of his task. form is nil if he enters nothing.
 func NewPayment(
 	p procedure.Procedure,
-	intake procedure.Intake,
+	intake hook.Intake,
 	events []procedure.Event,
 	stage procedure.Stage,
 	set procedure.Set,
@@ -101,7 +102,7 @@ func (p Payment) DescribeApprovals() (found procedure.Findings) {
 		switch {
 		case what == "" || isRepeated:
 		case maps.Equal(a.signed, a.Amounts):
-			found.Fine("payment.approved", "", "%s", procedure.DescribeApproval(a.moment(), a.Title, what))
+			found.Fine("payment.approved", "", "%s", hook.DescribeApproval(a.moment(), a.Title, what))
 		case isLatest:
 			found.Fine("payment.approved", "", "%s，系%s批准后按标准重新计算，无需再次审批", what, a.Actor.Title())
 		}

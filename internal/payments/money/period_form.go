@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/jsontree"
 )
 
 // A periodic payment has one open task at a time, so several periods may be unpaid when its amount changes. This file
@@ -105,7 +106,7 @@ func (period Period) findAdjustment(events []procedure.Event) int {
 			}
 			isReturned = false
 			if form := e.CarriedForm(); form != nil && period.hasFallenDueBy(entered) {
-				changed := procedure.NewPatch(procedure.FormBefore(events, e.Seq), form).Members()
+				changed := jsontree.NewPatch(procedure.FormBefore(events, e.Seq), form).Members()
 				if slices.ContainsFunc(changed, period.isDecidedBy) {
 					return i
 				}

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 )
 
 // perUnitProcedure has each unit ask for the amount "sum" at the stage "work". The amount "budget" is filed once.
@@ -60,7 +61,7 @@ func TestAUnitsPaymentIsComparedWithItsOwnApproval(t *testing.T) {
 	} {
 		p, events := perUnitProcedure(), filed(budget, slices.Concat(c.steps...)...)
 		own := procedure.Set{Unit: "A"}
-		payment := NewPayment(p, procedure.Intake{}, events, p.Stages[3], own, person("cashier"), nil)
+		payment := NewPayment(p, hook.Intake{}, events, p.Stages[3], own, person("cashier"), nil)
 		require.Equal(t, c.want, append(codesOf(payment.Doubts()), "")[0], name)
 	}
 }

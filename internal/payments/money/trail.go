@@ -12,6 +12,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/jsontree"
 	"gongzhi/internal/slicex"
 )
 
@@ -254,7 +255,7 @@ func (t *Trail) enter(seq int64, form json.RawMessage) (changed []string) {
 	t.addOwnValues(next, form)
 
 	for _, field := range t.proc.TypedMoney() {
-		if (next.has(field) || t.form.has(field)) && !procedure.IsSameJSON(t.form[field], next[field]) {
+		if (next.has(field) || t.form.has(field)) && !jsontree.IsSameJSON(t.form[field], next[field]) {
 			changed = append(changed, field)
 			t.written[field] = seq
 			t.firstWritten[field] = cmp.Or(t.firstWritten[field], seq)

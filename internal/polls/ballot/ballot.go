@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/rules"
 	"gongzhi/rules/identity"
 )
@@ -97,7 +98,7 @@ type Poll struct {
 	Entering   bool       `json:"entering,omitempty" doc:"whether the vote has closed but its ledger has not: paper ballots that were received in time are still being entered, and all totals and choices are hidden"`
 	EntryUntil *time.Time `json:"entry_until,omitempty" doc:"the time from which, with entering, only the paper ballots whose entry was begun can be completed"`
 	// Days are the voting days that the organiser has chosen for the notice; zero: those of the rule pack.
-	Days procedure.VotingDays `json:"-"`
+	Days voting.VotingDays `json:"-"`
 	// Canvassers may take and witness ballots at the door, whatever their posts.
 	Canvassers []Canvasser `json:"-"`
 	// Enterers may enter paper ballots, whatever their posts.

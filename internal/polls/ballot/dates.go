@@ -16,28 +16,28 @@ type Dating struct {
 	Number    string    `json:"number"`
 	Published time.Time `json:"published"`
 	// Schedule.Days are the days of a notice that this one replaces, if as many must be kept.
-	Schedule procedure.Schedule `json:"schedule"`
+	Schedule voting.Schedule `json:"schedule"`
 	// RollEnds is the last day of the roll's display. It is zero in a version whose notice follows the roll.
 	RollEnds calendar.Date `json:"roll_ends,omitzero"`
 }
 
 // Dates returns the dates that the notice names, and the first day on which voting could begin.
-func (r Dating) Dates(cal *calendar.Calendar) (_ procedure.Dates, earliest calendar.Date, _ error) {
+func (r Dating) Dates(cal *calendar.Calendar) (_ voting.Dates, earliest calendar.Date, _ error) {
 	if !r.RollEnds.IsZero() {
 		dates, opening, err := polls.DatesBesideRoll(r.Schedule, cal, r.Published, r.RollEnds)
 		return dates, opening.Earliest, err
 	}
 
-	shortest, err := procedure.Schedule{Notice: r.Schedule.Notice}.From(cal, r.Published)
+	shortest, err := voting.Schedule{Notice: r.Schedule.Notice}.From(cal, r.Published)
 	if err != nil {
-		return procedure.Dates{}, earliest, err
+		return voting.Dates{}, earliest, err
 	}
 	dates, err := r.Schedule.From(cal, r.Published)
 	return dates, shortest.Notice.Day.AddDays(1), err
 }
 
 // DatesWithDays returns the dates that the notice names, with the organiser's chosen days unless r has its own.
-func (r Dating) DatesWithDays(cal *calendar.Calendar, days procedure.VotingDays) (procedure.Dates, error) {
+func (r Dating) DatesWithDays(cal *calendar.Calendar, days voting.VotingDays) (voting.Dates, error) {
 	r.Schedule.Days = cmp.Or(r.Schedule.Days, days)
 	dates, _, err := r.Dates(cal)
 	return dates, err
@@ -45,7 +45,7 @@ func (r Dating) DatesWithDays(cal *calendar.Calendar, days procedure.VotingDays)
 
 // Dated is the result of DatePoll.
 type Dated struct {
-	procedure.Dates
+	voting.Dates
 	// Disclosure is Poll.DisclosureInNotice. It is empty in histories that earlier releases recorded.
 	Disclosure string `json:"disclosure,omitempty"`
 }
@@ -63,17 +63,17 @@ func (p Poll) DisclosureInNotice() string {
 type Postponing struct {
 	Number   string               `json:"number"`
 	Frozen   time.Time            `json:"frozen"`
-	Promised procedure.VotingDays `json:"promised"`
+	Promised voting.VotingDays `json:"promised"`
 }
 
 // Dates returns as many days of voting as were promised. They begin after the first working day that follows the
 // freeze, which is left for the letters.
-func (r Postponing) Dates(cal *calendar.Calendar) procedure.Dates {
+func (r Postponing) Dates(cal *calendar.Calendar) voting.Dates {
 	days := polls.OpeningAfter(cal, calendar.DateOf(r.Frozen)).Fit(r.Promised)
 	endOf := func(anchor time.Time, day calendar.Date) calendar.Deadline {
 		return calendar.Deadline{Anchor: anchor, Day: day, Due: day.End(), CalendarVersion: cal.Version()}
 	}
-	return procedure.Dates{
+	return voting.Dates{
 		Notice: endOf(r.Frozen, days.First.AddDays(-1)),
 		Voting: new(endOf(days.First.Start(), days.Last)),
 	}

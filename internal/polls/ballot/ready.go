@@ -22,10 +22,10 @@ const CodeUncorrected = "poll.roll_uncorrected"
 // list of actions and the workflow use it. shown is when the display of the roll began.
 func CheckPrecondition(ctx context.Context, r Reader, number string, on procedure.Precondition, shown time.Time) error {
 	switch on {
-	case procedure.OnRoll:
+	case voting.OnRoll:
 		_, err := loadUsableRoll(ctx, r, number)
 		return err
-	case procedure.OnShownRoll:
+	case voting.OnShownRoll:
 		uncorrected, err := countUncorrected(ctx, r, number, shown)
 		if uncorrected > 0 {
 			return refuse(procedure.Conflict, CodeUncorrected,
@@ -39,17 +39,17 @@ func CheckPrecondition(ctx context.Context, r Reader, number string, on procedur
 			return refuse(procedure.Conflict, CodeNotUpheld, "暂无已采纳但尚未更正的异议，无需公布理由")
 		}
 		return err
-	case procedure.OnResult:
+	case voting.OnResult:
 		p, err := r.Poll(ctx, number)
 		if err != nil {
 			return err
 		}
 		return CheckCertified(p)
-	case procedure.OnObjections:
+	case voting.OnObjections:
 		return CheckResultUncontested(ctx, r, number)
 	case polls.OnUpheldObjection:
 		return CheckObjectionUpheld(ctx, r, number)
-	case procedure.OnSheets:
+	case voting.OnSheets:
 		p, err := r.Poll(ctx, number)
 		if err != nil || !p.TakesSheets() {
 			return err
@@ -135,6 +135,6 @@ func loadAnsweredObjections(ctx context.Context, r Reader, number, about, to str
 }
 
 // Head returns the summary of a roll for its notice.
-func (v RollVersion) Head() procedure.RollHead {
-	return procedure.RollHead{Version: v.Version, Voters: v.Voters, Total: v.Total, Fingerprint: v.Fingerprint}
+func (v RollVersion) Head() voting.RollHead {
+	return voting.RollHead{Version: v.Version, Voters: v.Voters, Total: v.Total, Fingerprint: v.Fingerprint}
 }

@@ -11,6 +11,7 @@ import (
 	"gongzhi/internal/polls/ballot"
 	"gongzhi/internal/polls/consent"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
 )
 
 // Nothing is published before it exists, and nothing is settled over an objection: each refusal says what to bring.
@@ -182,7 +183,7 @@ func TestARollWithAnUpheldObjectionIsFrozenOnlyWithAReason(t *testing.T) {
 	require.NoError(t, ballot.CheckPrecondition(t.Context(), store, "", polls.OnUncorrectedRoll, shown))
 
 	var refusal *procedure.Error
-	require.ErrorAs(t, ballot.CheckPrecondition(t.Context(), store, "", procedure.OnShownRoll, shown), &refusal)
+	require.ErrorAs(t, ballot.CheckPrecondition(t.Context(), store, "", voting.OnShownRoll, shown), &refusal)
 	require.Equal(t, ballot.CodeUncorrected, refusal.Code)
 }
 

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 )
 
 // Article 278 of the Civil Code reserves building works on common property to the owners, with three quarters of those
@@ -34,7 +35,7 @@ func (f Form) warnOfLowerMajority() (out procedure.Findings) {
 
 // brief tells the organiser of a residents' vote that has passed that the works may also need the owners' decision,
 // and offers the filing of that vote. Once it is filed, brief reports on it instead. The polls feature adds the result.
-func (i intake) brief(ctx context.Context, in procedure.Briefing) (b procedure.Brief, _ error) {
+func (i intake) brief(ctx context.Context, in hook.Briefing) (b hook.Brief, _ error) {
 	if in.Stage != Meeting.Name && in.Stage != Permit.Name {
 		return b, nil
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/rules"
 )
 
@@ -31,10 +32,10 @@ func TestARuleBelowThreeQuartersOfTheOwnersIsWarnedOf(t *testing.T) {
 
 func TestThePermitAfterAResidentsVoteOffersTheOwnersVote(t *testing.T) {
 	t.Parallel()
-	briefOf := func(stage string, form any) procedure.Brief {
+	briefOf := func(stage string, form any) hook.Brief {
 		raw, err := json.Marshal(form)
 		require.NoError(t, err)
-		b, err := intake{community{}}.brief(t.Context(), procedure.Briefing{Number: "BJ-2", Stage: stage, Form: raw})
+		b, err := intake{community{}}.brief(t.Context(), hook.Briefing{Number: "BJ-2", Stage: stage, Form: raw})
 		require.NoError(t, err)
 		return b
 	}
@@ -106,7 +107,7 @@ func TestThePermitNamesTheOwnersVoteOnceItIsFiled(t *testing.T) {
 		votes := []procedure.Filed{own, {Number: "BJ-3", State: c.state, Form: encode(t, c.form)}}
 		reads := votingCommunity{community: community{filed: &own}, votes: votes}
 		b, err := Intake(reads).Brief(t.Context(),
-			procedure.Briefing{Number: own.Number, Stage: Permit.Name, Form: own.Form})
+			hook.Briefing{Number: own.Number, Stage: Permit.Name, Form: own.Form})
 		require.NoError(t, err)
 		require.Len(t, b.Findings, 1)
 		require.Contains(t, b.Findings[0].Message, c.says)

@@ -14,6 +14,7 @@ import (
 
 	"gongzhi/internal/polls"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/rules"
 )
 
@@ -103,7 +104,7 @@ func declareToday() procedure.Procedure {
 		},
 		Voting: procedure.Voting{
 			Voters: "业主或居民",
-			Board:  procedure.Polls,
+			Board:  voting.Polls,
 			Organisers: []procedure.Role{
 				procedure.CommunityDirector, procedure.OwnersCommittee, procedure.StreetOffice,
 			},
@@ -140,7 +141,7 @@ func declareToday() procedure.Procedure {
 			{
 				What:   NoticeVote,
 				Title:  "表决公告",
-				Before: []string{procedure.VotingClock, Certify.Name},
+				Before: []string{voting.VotingClock, Certify.Name},
 				Basis:  procedure.Basis{Text: "物业管理条例第十四条；居民表决、加装电梯依所选的规则", Tag: rules.TextRead},
 			},
 			{

@@ -6,6 +6,8 @@ import (
 
 	"gongzhi/internal/polls"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/jsontree"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/internal/slicex"
 	"gongzhi/rules"
 )
@@ -118,7 +120,7 @@ func isNoticePeriodOver(p procedure.Progress) bool {
 	opensVoting := func(e procedure.Event) bool {
 		var clock procedure.Clocked
 		return e.Type == procedure.ClockStarted && json.Unmarshal(e.Data, &clock) == nil &&
-			clock.Clock == procedure.VotingClock
+			clock.Clock == voting.VotingClock
 	}
 	hasBegun := slices.ContainsFunc(p.Events, opensVoting) || p.HasEntered(Certify.Name) || p.HasEntered(Count.Name)
 	return p.HasPassed(Scheme.Name) && (hasBegun || procedure.OnceClosed(p))
@@ -142,7 +144,7 @@ func listVoteNotices(p procedure.Progress) []procedure.PostedNotice {
 // vote or its result with what has followed it.
 func listUnaffectedNotices(p procedure.Progress) (ids []string) {
 	isOther := func(field string) bool { return !slices.Contains(polls.OfficeFields(), field) }
-	corrected := procedure.NewPatch(p.Form, p.Corrected).Members()
+	corrected := jsontree.NewPatch(p.Form, p.Corrected).Members()
 	if len(corrected) == 0 || slices.ContainsFunc(corrected, isOther) {
 		return nil
 	}

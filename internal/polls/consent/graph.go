@@ -4,6 +4,7 @@ import (
 	"gongzhi/internal/polls"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/graph"
+	"gongzhi/internal/procedure/voting"
 )
 
 // This file declares the flowchart that pages show for a vote on a renovation.
@@ -29,7 +30,7 @@ func drawFlowchart(earlier procedure.Differences) *procedure.Graph {
 
 		drawDisplays(earlier),
 
-		graph.Wait(procedure.VotingClock, "投票").In(Count.Segment).By("表决人").When("在本系统表决的", votedHere),
+		graph.Wait(voting.VotingClock, "投票").In(Count.Segment).By("表决人").When("在本系统表决的", votedHere),
 		graph.Step(Certify).By(organiserTitle).When("在其他平台表决的", votedElsewhere),
 		graph.Step(Count).By(organiserTitle),
 		withRecount(graph.Step(Witnessing), earlier),
@@ -73,7 +74,7 @@ func drawDisplays(earlier procedure.Differences) graph.Node {
 		roll.Also("同时", Scheme.Name),
 		shown.Then(RollObjections.Name),
 		scheme,
-		notice.Then(graph.WaitID(procedure.VotingClock)),
+		notice.Then(graph.WaitID(voting.VotingClock)),
 		objections,
 	)
 }

@@ -8,6 +8,8 @@ import (
 	"gongzhi/internal/polls"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/blocks"
+	"gongzhi/internal/procedure/hook"
+	"gongzhi/internal/procedure/schedule"
 )
 
 // This file is the entry point through which the server validates the form of a proposed vote and starts a case from
@@ -16,26 +18,26 @@ import (
 type intake struct{ polls.Reads }
 
 // Intake returns the functions that validate and file proposed votes.
-func Intake(r polls.Reads) procedure.Intake {
+func Intake(r polls.Reads) hook.Intake {
 	i := intake{r}
-	return procedure.Intake{
-		Check:            procedure.CheckParsed(Parse, i.Check),
-		File:             procedure.FileParsed(Parse, i.File),
+	return hook.Intake{
+		Check:            hook.CheckParsed(Parse, i.Check),
+		File:             hook.FileParsed(Parse, i.File),
 		Defaults:         dependentDefaults,
 		ReadFormerNotice: i.ReadFormerNotice,
 		Corrections:      corrections(),
 		MarkNotices:      markNotices,
-		DraftNotice:      procedure.DraftParsed(Facts.draftNotice),
+		DraftNotice:      hook.DraftParsed(Facts.draftNotice),
 		WriteNotice:      writeNotice,
 		Matter:           describeMatter,
 		Brief:            i.brief,
 		BriefEndsAt:      procedure.Executing,
-		WarnsOnly: procedure.WarnedStages{
-			codeOrdinary:                 {Advice.Name},
-			codeCoolOff:                  {Advice.Name},
-			codeProposer:                 {Advice.Name},
-			polls.CodeNoOffice:           nil,
-			procedure.CodeOpinionMissing: {Witnessing.Name, Settle.Name, Conditions.Name, Ruling.Name},
+		WarnsOnly: hook.WarnedStages{
+			codeOrdinary:            {Advice.Name},
+			codeCoolOff:             {Advice.Name},
+			codeProposer:            {Advice.Name},
+			polls.CodeNoOffice:      nil,
+			hook.CodeOpinionMissing: {Witnessing.Name, Settle.Name, Conditions.Name, Ruling.Name},
 		},
 		ApprovalForm: approvalFormFields,
 		NameChoices:  nameChoices,
@@ -65,16 +67,16 @@ func writeNotice(notice procedure.Posted, form []byte, before []procedure.Event)
 }
 
 // Check validates a proposed vote and plans its timetable.
-func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
+func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (hook.Check, error) {
 	pack, cal, err := procedure.LoadLaw(ctx, i, who, PackID)
 	if err != nil {
-		return procedure.Check{}, err
+		return hook.Check{}, err
 	}
 
 	figures := pack.Values()
 	failed, err := i.loadFailedVotes(ctx, who.Actor.Unit, cal, figures)
 	if err != nil {
-		return procedure.Check{}, err
+		return hook.Check{}, err
 	}
 
 	against := Context{
@@ -83,7 +85,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 		Either: figures[PetitionEither] == 1,
 		Local:  pack.LocalConsentRules(),
 	}
-	check := procedure.Check{Findings: Check(form, against), Proposed: form.propose()}
+	check := hook.Check{Findings: Check(form, against), Proposed: form.propose()}
 	check.Findings = append(check.Findings, form.warnOfLowerMajority()...)
 	if who.Actor.Role == procedure.OwnersCommittee && form.Estate != "" {
 		check.Findings = append(check.Findings, describeHost(form)...)
@@ -102,7 +104,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 		check.Findings = append(check.Findings, polls.DescribeOwnStep(Advice)...)
 	}
 
-	t := procedure.Timetable{Seats: i, Calendar: cal, Who: who, Figures: figures, Sources: pack.Local}
+	t := schedule.Timetable{Seats: i, Calendar: cal, Who: who, Figures: figures, Sources: pack.Local}
 	check.Plan, err = planVote(ctx, t, form, now, isOwnAdvice)
 	return check, err
 }

@@ -12,6 +12,8 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/polls"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/schedule"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/internal/slicex"
 	"gongzhi/rules"
 )
@@ -121,7 +123,7 @@ func TestAVoteOnAPlatformHasNoVotingPeriodInItsTimetable(t *testing.T) {
 		check, err := Intake(community{}).Check(t.Context(), encode(t, form), filerIn(procedure.OwnersCommittee),
 			day("2026-09-07").Start())
 		require.NoError(t, err)
-		require.Equal(t, want, slicex.Map(check.Plan, func(s procedure.PlanStep) string { return s.Title }))
+		require.Equal(t, want, slicex.Map(check.Plan, func(s schedule.PlanStep) string { return s.Title }))
 		require.Equal(t, []string{string(procedure.OwnersCommittee)}, check.Plan[len(want)-1].Who,
 			"the filer organises")
 	}
@@ -164,15 +166,15 @@ func TestTheKindOfVoteSetsItsPeriods(t *testing.T) {
 		require.Equal(t, want, []string{notice.Figure, result.Figure}, kind)
 	}
 
-	schedule, err := Hooks(nil).Schedule(procedure.Filing{
+	periods, err := Hooks(nil).Schedule(procedure.Filing{
 		Figures: figures(t),
 		Facts:   encode(t, Facts{LegalKind: Resident}),
 	})
 	require.NoError(t, err)
-	require.Equal(t, procedure.Schedule{
+	require.Equal(t, voting.Schedule{
 		Notice: calendar.Period{N: 7, Unit: calendar.Day},
 		Voting: calendar.Period{N: 30, Unit: calendar.Day},
-	}, schedule)
+	}, periods)
 
 	_, err = Facts{}.Schedule(map[string]int64{VotingPeriod: 30})
 	require.ErrorContains(t, err, AgendaNotice)

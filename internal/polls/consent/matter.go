@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/internal/polls"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/rules"
 )
 
@@ -140,8 +141,8 @@ func (f Facts) SeatsToInform() []procedure.Seat {
 
 // Schedule returns the lengths of the notice period and of the voting, from the figures pinned at the start. A vote on
 // an official platform has no voting period here.
-func (f Facts) Schedule(figures map[string]int64) (procedure.Schedule, error) {
-	var s procedure.Schedule
+func (f Facts) Schedule(figures map[string]int64) (voting.Schedule, error) {
+	var s voting.Schedule
 	span, _ := f.Display()
 	var err error
 	if s.Notice, err = span.Period(figures); err != nil || f.Platform != "" {

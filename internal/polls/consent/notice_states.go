@@ -2,14 +2,14 @@ package consent
 
 import (
 	"gongzhi/internal/polls"
-	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 )
 
 // NoticeLateStart is the code of the notice that voting has begun late, and ends later (表决时间更正公告).
 const NoticeLateStart = "corrected"
 
-// markNotices implements procedure.Intake.MarkNotices.
-func markNotices(b *procedure.NoticeBoard) error {
+// markNotices implements hook.Intake.MarkNotices.
+func markNotices(b *hook.NoticeBoard) error {
 	b.Replace(NoticeRoll, "清册已重新公示", NoticeRoll)
 	b.Replace(NoticeVote, "表决公告已重新发布", NoticeVote)
 	b.Replace(NoticePostponed, "表决时间已另行公告", NoticeVote, NoticeNewDays)
@@ -27,8 +27,8 @@ func markNotices(b *procedure.NoticeBoard) error {
 	if b.HasEndedAs(VoidState) {
 		for _, n := range b.Notices {
 			if n.What != polls.RulingNotice {
-				b.Mark(n.Notice, procedure.Overtaking{
-					State: procedure.NoticeVoid,
+				b.Mark(n.Notice, hook.Overtaking{
+					State: hook.NoticeVoid,
 					Why:   "本次表决经认定无效",
 					By:    b.Latest(n, polls.RulingNotice),
 				})

@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/polls"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/blocks"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/rules"
 )
 
@@ -58,7 +59,7 @@ func numberChapters(parts ...chapter) (body blocks.Body) {
 }
 
 // RollNotice returns the notice of a roll that is on display until a day (清册公示).
-func (f Facts) RollNotice(r procedure.RollHead, until calendar.Date) procedure.Posted {
+func (f Facts) RollNotice(r voting.RollHead, until calendar.Date) procedure.Posted {
 	subjects := "单元、面积、业主或表决人"
 	if f.IsResidentsVote() {
 		subjects = "户、居民或表决人"
@@ -83,7 +84,7 @@ func (f Facts) RollNotice(r procedure.RollHead, until calendar.Date) procedure.P
 
 // VoteNotice returns the notice of a vote (表决公告). frozen is the day on which the roll was frozen, or zero while it
 // is not. reveals is the text that warns voters of what the published result reveals.
-func (f Facts) VoteNotice(d procedure.Dates, frozen calendar.Date, reveals string) (procedure.Posted, error) {
+func (f Facts) VoteNotice(d voting.Dates, frozen calendar.Date, reveals string) (procedure.Posted, error) {
 	rule, err := f.Rule.Notice(f.Options.Counting)
 	if err != nil {
 		return procedure.Posted{}, err
@@ -110,7 +111,7 @@ func (f Facts) VoteNotice(d procedure.Dates, frozen calendar.Date, reveals strin
 		chapter{"结果公布方式", after})), nil
 }
 
-func (f Facts) describeVotingPeriod(d procedure.Dates) string {
+func (f Facts) describeVotingPeriod(d voting.Dates) string {
 	followsRoll := f.Has(polls.NoticeFollowsRoll)
 	if d.Voting == nil {
 		then := "此后"
@@ -127,7 +128,7 @@ func (f Facts) describeVotingPeriod(d procedure.Dates) string {
 	return text
 }
 
-func describeDays(days procedure.VotingDays) string {
+func describeDays(days voting.VotingDays) string {
 	return days.First.Long() + " 00:00 至 " + days.Last.Long() + " 24:00"
 }
 
@@ -181,7 +182,7 @@ func (f Facts) PostponementNotice(first calendar.Date) procedure.Posted {
 }
 
 // NewDaysNotice returns the notice of the days of a postponed vote.
-func (f Facts) NewDaysNotice(days procedure.VotingDays) procedure.Posted {
+func (f Facts) NewDaysNotice(days voting.VotingDays) procedure.Posted {
 	return procedure.Posted{
 		What:   NoticeNewDays,
 		Title:  f.NoticeTitle(NoticeNewDays),

@@ -10,6 +10,9 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
+	"gongzhi/internal/procedure/schedule"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/rules"
 )
 
@@ -36,9 +39,9 @@ func TestNoticePaper(t *testing.T) {
 	facts, err := form.Facts(procedure.Actor{Unit: "0103", Role: procedure.OwnersCommittee}, 3)
 	require.NoError(t, err)
 	facts.Host = form.HostName("听雨社区", facts.Organiser)
-	schedule, err := facts.Schedule(figures(t))
+	periods, err := facts.Schedule(figures(t))
 	require.NoError(t, err)
-	dates, err := schedule.From(calendar.Official(), time.Date(2026, 9, 23, 11, 0, 0, 0, calendar.Zone))
+	dates, err := periods.From(calendar.Official(), time.Date(2026, 9, 23, 11, 0, 0, 0, calendar.Zone))
 	require.NoError(t, err)
 
 	p, err := facts.VoteNotice(dates, calendar.DateOf(dates.Notice.Due).AddDays(-16), "")
@@ -54,9 +57,9 @@ func TestNoticePaper(t *testing.T) {
 	}
 
 	facts.Platform = "省级业主电子表决系统"
-	schedule, err = facts.Schedule(figures(t))
+	periods, err = facts.Schedule(figures(t))
 	require.NoError(t, err)
-	dates, err = schedule.From(calendar.Official(), time.Date(2026, 9, 23, 11, 0, 0, 0, calendar.Zone))
+	dates, err = periods.From(calendar.Official(), time.Date(2026, 9, 23, 11, 0, 0, 0, calendar.Zone))
 	require.NoError(t, err)
 	require.Nil(t, dates.Voting, "the platform sets the days")
 
@@ -75,10 +78,10 @@ func TestPaper_OfEachStage(t *testing.T) {
 	filed.Facts, err = json.Marshal(facts)
 	require.NoError(t, err)
 
-	on := procedure.NoticeInputs{
+	on := hook.NoticeInputs{
 		Now:      day("2026-11-02").Start(),
 		Calendar: calendar.Official(),
-		Roll:     &procedure.RollHead{},
+		Roll:     &voting.RollHead{},
 		Tally:    "通过",
 	}
 	for stage, want := range map[string][]any{
@@ -140,7 +143,7 @@ func TestPlan_WhoActsUntilWhen(t *testing.T) {
 			"社区 12-01",
 		},
 	} {
-		table := procedure.Timetable{Seats: oneHolder{}, Calendar: calendar.Official(), Figures: figures(t)}
+		table := schedule.Timetable{Seats: oneHolder{}, Calendar: calendar.Official(), Figures: figures(t)}
 		steps, err := planVote(t.Context(), table, form, day("2026-09-07").Start(), false)
 		require.NoError(t, err)
 		var got []string
@@ -156,7 +159,7 @@ func TestExtended(t *testing.T) {
 	t.Parallel()
 	closes := time.Date(2026, 12, 3, 0, 0, 0, 0, calendar.Zone) // 12-02, 24:00
 	for days, last := range map[int]string{1: "2026-12-03", 2: "2026-12-04", 3: "2026-12-07", 15: "2026-12-17"} {
-		d, err := procedure.ExtendedDeadline(calendar.Official(), closes, days)
+		d, err := voting.ExtendedDeadline(calendar.Official(), closes, days)
 		require.NoError(t, err)
 		require.Equal(t, last, d.Day.String(), days)
 	}
@@ -204,7 +207,7 @@ func TestTheNoticeOfARollHasItsTotalsAndItsLastDay(t *testing.T) {
 		{Resident, rules.ByHousehold, "87 户", "户、居民或表决人"},
 	} {
 		facts := Facts{LegalKind: c.kind, Options: rules.RollOptions{Counting: c.counting}}
-		roll := procedure.RollHead{
+		roll := voting.RollHead{
 			Version:     2,
 			Voters:      87,
 			Total:       rules.Weight{Heads: 87, Area: 8000_00},
@@ -221,7 +224,7 @@ func TestTheNoticeOfARollHasItsTotalsAndItsLastDay(t *testing.T) {
 
 func TestEachSettingAddsItsSentenceToTheNoticeOfAVote(t *testing.T) {
 	t.Parallel()
-	dates := procedure.Dates{
+	dates := voting.Dates{
 		Notice: calendar.Deadline{Day: day("2026-11-17"), Due: day("2026-11-17").End()},
 		Voting: &calendar.Deadline{Day: day("2026-12-17")},
 	}
@@ -299,10 +302,10 @@ func TestTheFinalResultNamesTheRemedyOfItsLaw(t *testing.T) {
 func TestAStageWithoutItsRollOrItsTallyHasNoPreview(t *testing.T) {
 	t.Parallel()
 	filed := procedure.Filing{Figures: figures(t), Facts: encode(t, goodFacts(t))}
-	empty := procedure.NoticeInputs{Now: day("2026-11-02").Start(), Calendar: calendar.Official()}
+	empty := hook.NoticeInputs{Now: day("2026-11-02").Start(), Calendar: calendar.Official()}
 	full := empty
-	full.Roll, full.Tally = &procedure.RollHead{}, "通过"
-	for stage, on := range map[string]procedure.NoticeInputs{
+	full.Roll, full.Tally = &voting.RollHead{}, "通过"
+	for stage, on := range map[string]hook.NoticeInputs{
 		Roll.Name: empty, RollObjections.Name: empty, Witnessing.Name: empty, Settle.Name: empty, Count.Name: full,
 	} {
 		paper, answer, err := Hooks(nil).Paper(filed, stage, on, "")
@@ -315,10 +318,10 @@ func TestAStageWithoutItsRollOrItsTallyHasNoPreview(t *testing.T) {
 func TestThePreviewOfAVoteHasTheDaysThatTheOrganiserHasChosen(t *testing.T) {
 	t.Parallel()
 	filed := procedure.Filing{Figures: figures(t), Facts: encode(t, goodFacts(t))}
-	on := procedure.NoticeInputs{
+	on := hook.NoticeInputs{
 		Now:      day("2026-11-02").Start(),
 		Calendar: calendar.Official(),
-		Days:     procedure.VotingDays{First: day("2026-11-20"), Last: day("2026-12-04")},
+		Days:     voting.VotingDays{First: day("2026-11-20"), Last: day("2026-12-04")},
 	}
 	paper, _, err := Hooks(nil).Paper(filed, Scheme.Name, on, "")
 	require.NoError(t, err)

@@ -7,6 +7,8 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/polls"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
+	"gongzhi/internal/procedure/voting"
 )
 
 // Hooks returns the functions with which the polls feature previews a vote's notices and periods.
@@ -18,7 +20,7 @@ func Hooks(r polls.Reads) polls.Hooks {
 // PreviewNotice returns the notice that answering a stage now would publish, and the answer that publishes it. The
 // notice is nil if the stage publishes none, or its roll or tally is missing.
 func (intake) PreviewNotice(
-	filed procedure.Filing, stage string, on procedure.NoticeInputs, reveals string,
+	filed procedure.Filing, stage string, on hook.NoticeInputs, reveals string,
 ) (*procedure.Posted, procedure.Answer, error) {
 	f, err := decodeFacts(filed)
 	if err != nil {
@@ -80,10 +82,10 @@ func (intake) PreviewNotice(
 }
 
 // Schedule returns the lengths of a filed vote's notice period and voting period.
-func (intake) Schedule(filed procedure.Filing) (procedure.Schedule, error) {
+func (intake) Schedule(filed procedure.Filing) (voting.Schedule, error) {
 	f, err := decodeFacts(filed)
 	if err != nil {
-		return procedure.Schedule{}, err
+		return voting.Schedule{}, err
 	}
 	return f.Schedule(filed.Figures)
 }

@@ -3,6 +3,7 @@ package consent
 import (
 	"gongzhi/internal/polls"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/rules"
 )
 
@@ -26,7 +27,7 @@ var (
 		Options: []procedure.Option{{
 			Answer:   procedure.Publish,
 			Label:    "清册已导入，开始公示",
-			Requires: procedure.OnRoll,
+			Requires: voting.OnRoll,
 			Effect:   procedure.Forward,
 			Then:     []string{"scheme"},
 		}},
@@ -52,13 +53,13 @@ var (
 			{
 				Answer:   procedure.Submit,
 				Label:    "无异议或已答复，确定清册",
-				Requires: procedure.OnShownRoll,
+				Requires: voting.OnShownRoll,
 				Effect:   procedure.Forward,
 			},
 			{
 				Answer:   Renew,
 				Label:    "清册有更正，重新公示",
-				Requires: procedure.OnRoll,
+				Requires: voting.OnRoll,
 				Said:     "重新公示",
 				Effect:   procedure.Forward,
 				Opinion:  true,
@@ -95,7 +96,7 @@ var (
 		Options: []procedure.Option{{
 			Answer:          procedure.Submit,
 			Label:           "方案齐备，发布表决公告",
-			Requires:        procedure.OnRoll,
+			Requires:        voting.OnRoll,
 			Effect:          procedure.Forward,
 			Attachment:      true,
 			AttachmentTitle: "方案、预算和费用分摊",

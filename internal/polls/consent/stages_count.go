@@ -5,13 +5,14 @@ import (
 
 	"gongzhi/internal/polls"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/rules"
 )
 
 // The stages from the entry of the ballots to the final result.
 var (
 	SecondEntry = procedure.Stage{
-		Name:       procedure.SecondEntryStage,
+		Name:       voting.SecondEntryStage,
 		Title:      "录第二遍",
 		Segment:    "表决",
 		Does:       "复录已初录的表决票",
@@ -22,7 +23,7 @@ var (
 		EscalateTo: street,
 		Undated:    "须在开票前完成录入，否则不得开票",
 		Options: []procedure.Option{
-			{Answer: procedure.Submit, Label: "录入完毕", Requires: procedure.OnSheets, Effect: procedure.Forward},
+			{Answer: procedure.Submit, Label: "录入完毕", Requires: voting.OnSheets, Effect: procedure.Forward},
 		},
 	}
 	Count = procedure.Stage{
@@ -41,7 +42,7 @@ var (
 		Options: []procedure.Option{{
 			Answer:   procedure.Submit,
 			Label:    "计票表核对无误，送监票",
-			Requires: procedure.OnSheets,
+			Requires: voting.OnSheets,
 			Effect:   procedure.Forward,
 			Then:     []string{"witness"},
 		}},
@@ -61,7 +62,7 @@ var (
 		Options: []procedure.Option{{
 			Answer:   procedure.Submit,
 			Label:    "认证结果已录入，核对计票表",
-			Requires: procedure.OnResult,
+			Requires: voting.OnResult,
 			Effect:   procedure.Forward,
 			Then:     []string{"witness"},
 		}},
@@ -117,7 +118,7 @@ var (
 			{
 				Answer:   procedure.Submit,
 				Label:    "无异议或已答复，公布最终结果",
-				Requires: procedure.OnObjections,
+				Requires: voting.OnObjections,
 				Effect:   procedure.Forward,
 			},
 			{

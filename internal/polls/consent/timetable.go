@@ -7,13 +7,15 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/polls"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/schedule"
+	"gongzhi/internal/procedure/voting"
 )
 
 // planVote returns the timetable of a vote filed at a time, if every stage uses its full period. isAdvised says that
 // the filing stands for the Party's advice.
 func planVote(
-	ctx context.Context, t procedure.Timetable, f Form, at time.Time, isAdvised bool,
-) ([]procedure.PlanStep, error) {
+	ctx context.Context, t schedule.Timetable, f Form, at time.Time, isAdvised bool,
+) ([]schedule.PlanStep, error) {
 	t.Differences = versions.Of(f.Version)
 	facts := Facts{Version: f.Version, LegalKind: f.LegalKind, Organiser: t.Who.Actor.Role, Platform: f.Platform}
 
@@ -33,7 +35,7 @@ func planVote(
 }
 
 // planDisplays adds the displays of the roll and the notice to t, and returns when both have ended.
-func (f Facts) planDisplays(t *procedure.Timetable, from time.Time) time.Time {
+func (f Facts) planDisplays(t *schedule.Timetable, from time.Time) time.Time {
 	span, basis := f.RollDisplay()
 	rollEnds := t.Period("清册公示", "在小区公示，接受异议", span, basis, from)
 
@@ -51,7 +53,7 @@ func (f Facts) planDisplays(t *procedure.Timetable, from time.Time) time.Time {
 
 // planVoting adds the voting to t, after the day for the letters if the version has one, and returns its end. shown is
 // when the displays have ended.
-func (f Facts) planVoting(t *procedure.Timetable, shown time.Time) time.Time {
+func (f Facts) planVoting(t *schedule.Timetable, shown time.Time) time.Time {
 	voters := "全体业主"
 	if f.IsResidentsVote() {
 		voters = "居民（户）"
@@ -62,8 +64,8 @@ func (f Facts) planVoting(t *procedure.Timetable, shown time.Time) time.Time {
 		return t.Period("表决", voters, span, procedure.Basis{}, shown)
 	}
 
-	first := polls.OpeningAfter(t.Calendar, calendar.DateOf(procedure.LastMoment(shown))).Usual
-	t.Plan = append(t.Plan, procedure.PlanStep{
+	first := polls.OpeningAfter(t.Calendar, calendar.DateOf(voting.LastMoment(shown))).Usual
+	t.Plan = append(t.Plan, schedule.PlanStep{
 		Title:  "确定清册，打印通知信",
 		Who:    []string{organiserTitle},
 		From:   calendar.DateOf(shown).String(),
@@ -72,7 +74,7 @@ func (f Facts) planVoting(t *procedure.Timetable, shown time.Time) time.Time {
 
 	// The first day of voting counts, so the period is counted from the end of the day before.
 	who := voters + "；发布公告时可另选日期，如 7 日"
-	closes := t.Period("表决", who, span, procedure.Basis{}, procedure.LastMoment(first.Start()))
+	closes := t.Period("表决", who, span, procedure.Basis{}, voting.LastMoment(first.Start()))
 	t.Plan[len(t.Plan)-1].From = first.String()
 	return closes
 }

@@ -7,12 +7,12 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/schedule"
 )
 
 func TestTheTimetableShowsBothDisplaysTogetherAndAWorkingDayAfterThem(t *testing.T) {
 	t.Parallel()
-	table := procedure.Timetable{
+	table := schedule.Timetable{
 		Calendar: calendar.Official(),
 		Figures:  map[string]int64{ResidentsRoll: 7, SchemePublicity: 7, VotingPeriod: 7},
 	}

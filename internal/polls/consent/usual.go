@@ -70,7 +70,7 @@ func (f Form) propose() map[string]any {
 	}
 }
 
-// dependentDefaults implements procedure.Intake.Defaults. A vote that counts no owners gets none of the settings that
+// dependentDefaults implements hook.Intake.Defaults. A vote that counts no owners gets none of the settings that
 // only a count of owners has.
 func dependentDefaults(raw []byte) map[string]any {
 	form, _ := Parse(raw) // the check refuses a form that cannot be read

@@ -3,7 +3,7 @@ package convention
 import (
 	"context"
 
-	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 )
 
 // approvalFormFields are the fields that the approval form (审批表) prints.
@@ -12,16 +12,16 @@ var approvalFormFields = []string{"title", "why", "text", "draft_posted", called
 // brief returns the summary that a task shows. After the residents' meeting, that is the meeting's result. For the
 // first draft it says that residents' comments go directly to the committee and are not in the system. A draft that
 // replaces an adopted text does not show that text's result.
-func brief(_ context.Context, in procedure.Briefing) (procedure.Brief, error) {
+func brief(_ context.Context, in hook.Briefing) (hook.Brief, error) {
 	f, err := Parse(in.Form)
 	if err != nil || in.Stage == Study.Name || in.Stage == Assembly.Name {
-		return procedure.Brief{}, err
+		return hook.Brief{}, err
 	}
 	if in.Stage == Draft.Name && f.Meeting.Present > 0 && f.Meeting.Adopted() {
-		return procedure.Brief{Headline: "修改后的公约须重新提交会议表决"}, nil
+		return hook.Brief{Headline: "修改后的公约须重新提交会议表决"}, nil
 	}
 
-	b := procedure.MeetingBrief(f.Meeting, f.Held)
+	b := hook.MeetingBrief(f.Meeting, f.Held)
 	if in.Stage == Rejection.Name {
 		b.Findings.Warn("convention.rejected", "", "请对照会议记录核对人数。登记有误的，请在办件页点击「更正」，无需重新开会。")
 	}

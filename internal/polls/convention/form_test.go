@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 )
 
 func meeting(who Body, eligible, present, yes int64) Meeting {
@@ -172,7 +173,7 @@ func TestAnnounce(t *testing.T) {
 			Meeting: Meeting{Body: Residents, Eligible: 100, Present: c.came},
 		})
 		require.NoError(t, err)
-		posted, err := Intake(nil).Announce(facts, c.stage, c.answer, procedure.NoticeInputs{})
+		posted, err := Intake(nil).Announce(facts, c.stage, c.answer, hook.NoticeInputs{})
 		require.NoError(t, err)
 		var what string
 		for _, p := range posted {

@@ -8,6 +8,9 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/polls"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/claims"
+	"gongzhi/internal/procedure/hook"
+	"gongzhi/internal/procedure/schedule"
 )
 
 // This file is the entry point through which the server validates the form for revising a residents' convention (the
@@ -17,16 +20,16 @@ type intake struct{ polls.OfficeReads }
 
 // Intake returns the functions that validate, file and forecast revisions of a convention, and that
 // preview their notices.
-func Intake(r polls.OfficeReads) procedure.Intake {
+func Intake(r polls.OfficeReads) hook.Intake {
 	i := intake{r}
-	return procedure.Intake{
-		Check:        procedure.CheckParsed(Parse, i.Check),
-		File:         procedure.FileParsed(Parse, i.File),
-		Announce:     procedure.AnnounceParsed(Facts.previewNotices),
+	return hook.Intake{
+		Check:        hook.CheckParsed(Parse, i.Check),
+		File:         hook.FileParsed(Parse, i.File),
+		Announce:     hook.AnnounceParsed(Facts.previewNotices),
 		MarkNotices:  markNotices,
 		Suppose:      i.Suppose,
 		Corrections:  corrections(),
-		DraftNotice:  procedure.DraftParsed(Facts.draftNotice),
+		DraftNotice:  hook.DraftParsed(Facts.draftNotice),
 		WriteNotice:  writeNotice,
 		WarnsOnly:    warnedStages,
 		Matter:       describeMatter,
@@ -36,12 +39,12 @@ func Intake(r polls.OfficeReads) procedure.Intake {
 }
 
 // warnedStages keeps a warning from the tasks that cannot act on it. The street judges a short notice.
-var warnedStages = procedure.WarnedStages{polls.CodeNoOffice: nil, codeShortNotice: {Assembly.Name, Filing.Name}}
+var warnedStages = hook.WarnedStages{polls.CodeNoOffice: nil, codeShortNotice: {Assembly.Name, Filing.Name}}
 
 // Check validates the form at its stage. For a new filing it also takes an optimistic lock on the community, blocks a
 // second open revision and plans the timetable.
-func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
-	check := procedure.Check{Findings: Check(form, who.Stage, calendar.DateOf(now))}
+func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (hook.Check, error) {
+	check := hook.Check{Findings: Check(form, who.Stage, calendar.DateOf(now))}
 	pack, err := who.Load(PackID)
 	if err != nil {
 		return check, err
@@ -60,7 +63,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	if who.Case != "" { // it is under way: the plan is known
 		return check, nil
 	}
-	if err := procedure.ClaimUnit(ctx, Kind, who.Actor.Unit); err != nil {
+	if err := claims.ClaimUnit(ctx, Kind, who.Actor.Unit); err != nil {
 		return check, err
 	}
 
@@ -107,13 +110,13 @@ func (i intake) isFilerIsSecretary(ctx context.Context, f Form, who procedure.Fi
 // planTimetable returns the timetable of a revision filed now, if every stage uses its full period.
 func (i intake) planTimetable(
 	ctx context.Context, f Form, who procedure.Filer, now time.Time, isStudied bool,
-) ([]procedure.PlanStep, error) {
+) ([]schedule.PlanStep, error) {
 	pack, cal, err := procedure.LoadLaw(ctx, i, who, PackID)
 	if err != nil {
 		return nil, err
 	}
 
-	t := procedure.Timetable{
+	t := schedule.Timetable{
 		Seats:       i,
 		Calendar:    cal,
 		Who:         who,

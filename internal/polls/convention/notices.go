@@ -6,6 +6,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/blocks"
+	"gongzhi/internal/procedure/hook"
 )
 
 // DisplayNotice returns the notice with the code what, such as NoticeMeeting, and the short title of
@@ -93,7 +94,7 @@ func (f Facts) noticeForAnswer(stage string, answer procedure.Answer) string {
 func lacksQuorum(m Meeting) bool { return m.Eligible > 0 && m.Present > 0 && !m.Valid() }
 
 // previewNotices returns the notice that an answer to a stage would publish, or nil. It publishes nothing.
-func (f Facts) previewNotices(stage string, answer procedure.Answer, _ procedure.NoticeInputs) []procedure.Posted {
+func (f Facts) previewNotices(stage string, answer procedure.Answer, _ hook.NoticeInputs) []procedure.Posted {
 	what := f.noticeForAnswer(stage, answer)
 	switch {
 	case answer == CalledOnPaper:
@@ -107,8 +108,8 @@ func (f Facts) previewNotices(stage string, answer procedure.Answer, _ procedure
 	return []procedure.Posted{p}
 }
 
-// markNotices implements procedure.Intake.MarkNotices.
-func markNotices(b *procedure.NoticeBoard) error {
+// markNotices implements hook.Intake.MarkNotices.
+func markNotices(b *hook.NoticeBoard) error {
 	b.ReplaceRepeated(NoticeOpinions, NoticeMeeting, NoticeAdopted)
 	if b.Has(NoticeAdopted) {
 		b.IsCalledOff = false

@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/polls/ballot"
-	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/internal/store/storetest"
 	"gongzhi/rules"
 )
@@ -33,7 +33,7 @@ func testPollCorrection(t *testing.T, b bundle) {
 		require.NoError(t, err)
 		return v.Version
 	}
-	checkRoll := func() error { return ballot.CheckPrecondition(ctx, b, poll, procedure.OnRoll, opens) }
+	checkRoll := func() error { return ballot.CheckPrecondition(ctx, b, poll, voting.OnRoll, opens) }
 	require.NoError(t, b.PreparePoll(ctx, right))
 	require.Equal(t, 1, importRoll())
 

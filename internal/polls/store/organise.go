@@ -7,7 +7,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongzhi/internal/polls/ballot"
-	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/internal/record"
 	core "gongzhi/internal/store"
 	"gongzhi/internal/store/db"
@@ -15,7 +15,7 @@ import (
 
 // ChooseDays stores the voting days that the notice will name, and audits the change. It refuses other days once the
 // poll is announced.
-func (w *Writer) ChooseDays(ctx context.Context, number string, days procedure.VotingDays) error {
+func (w *Writer) ChooseDays(ctx context.Context, number string, days voting.VotingDays) error {
 	text, err := db.Encode(days)
 	if err != nil {
 		return err

@@ -12,6 +12,7 @@ import (
 
 	"gongzhi/internal/polls/ballot"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
 	"gongzhi/internal/store/rolls"
@@ -283,7 +284,7 @@ func (p *pollBallots) setReceivedTime(doc *sheetDoc, stated time.Time) error {
 	case !stated.IsZero() && stated.Before(p.at):
 		doc.Received = db.Clean(stated)
 	case p.row.Entering:
-		doc.Received = procedure.LastMoment(closes)
+		doc.Received = voting.LastMoment(closes)
 	default:
 		doc.Received = p.at
 	}

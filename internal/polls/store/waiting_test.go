@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/internal/polls/ballot"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
 )
 
 var entryEnds = closes.AddDate(0, 0, 3)
@@ -40,7 +41,7 @@ func testEntryAfterClose(t *testing.T, b bundle) {
 	ctx, morning := t.Context(), closes.Add(9*time.Hour)
 	openPoll(t, b, terms(number), 10)
 	casts(t, b, web(number, 1, ballot.No, "web"))
-	_, err := b.EndVoting(ctx, number, entryEnds, true, at(procedure.LastMoment(closes)))
+	_, err := b.EndVoting(ctx, number, entryEnds, true, at(voting.LastMoment(closes)))
 	requireRefusal(t, err, ballot.CodeEarly)
 	for range 2 {
 		entering, err := b.EndVoting(ctx, number, entryEnds, true, at(closes))
@@ -60,9 +61,9 @@ func testEntryAfterClose(t *testing.T, b bundle) {
 	mustEnter(t, b, number, 2, reader1, morning)
 	s := mustEnter(t, b, number, 2, reader2, morning)
 	require.True(t, s.Late)
-	require.True(t, s.Received.Equal(procedure.LastMoment(closes)))
+	require.True(t, s.Received.Equal(voting.LastMoment(closes)))
 
-	mustEnter(t, b, number, 3, reader1, procedure.LastMoment(entryEnds))
+	mustEnter(t, b, number, 3, reader1, voting.LastMoment(entryEnds))
 	_, err = enter(t, b, number, 4, reader1, entryEnds)
 	requireRefusal(t, err, ballot.CodeOver)
 	require.Error(t, b.SaveResult(ctx, number, ballot.Result{Roll: 1, Leaves: 3}))

@@ -18,6 +18,7 @@ import (
 	"gongzhi/internal/polls/consent"
 	"gongzhi/internal/polls/convention"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/purchases"
 	"gongzhi/internal/purchases/grant"
 	"gongzhi/internal/purchases/grant/project"
@@ -45,7 +46,7 @@ type Reads interface {
 // entry is a procedure with its intake, the functions that validate its form and start a case from it.
 type entry struct {
 	procedure func() procedure.Procedure
-	intake    procedure.Intake
+	intake    hook.Intake
 	feature   string // the module that its cases need; empty: none
 }
 
@@ -114,8 +115,8 @@ func All() []procedure.Procedure {
 
 // Intakes returns the intake of each procedure, by kind. If r is nil, only intake functions that read no
 // data may be called.
-func Intakes(r Reads) map[procedure.Kind]procedure.Intake {
-	return slicex.Index(entries(r), func(e entry) (procedure.Kind, procedure.Intake) {
+func Intakes(r Reads) map[procedure.Kind]hook.Intake {
+	return slicex.Index(entries(r), func(e entry) (procedure.Kind, hook.Intake) {
 		return e.procedure().Kind, e.intake
 	})
 }

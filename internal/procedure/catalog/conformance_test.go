@@ -12,6 +12,7 @@ import (
 
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/hook"
 )
 
 func TestConformance_EveryProcedureKeepsTheRulesOfCaseData(t *testing.T) {
@@ -82,7 +83,7 @@ func lawful() procedure.Procedure {
 // Each planted violation is found, and nothing else.
 func TestConformance_FindsPlantedViolations(t *testing.T) {
 	t.Parallel()
-	require.Empty(t, check(lawful(), procedure.Intake{}).faults)
+	require.Empty(t, check(lawful(), hook.Intake{}).faults)
 	const review, report, move = 0, 1, 2
 	type P = procedure.Procedure
 
@@ -116,12 +117,12 @@ func TestConformance_FindsPlantedViolations(t *testing.T) {
 	} {
 		p := lawful()
 		plant(&p)
-		faults := check(p, procedure.Intake{}).faults
+		faults := check(p, hook.Intake{}).faults
 		require.Len(t, faults, 1, want)
 		require.Contains(t, faults[0], want)
 	}
 
-	namer := procedure.Intake{Parties: func(context.Context, []byte) ([]procedure.Party, error) { return nil, nil }}
+	namer := hook.Intake{Parties: func(context.Context, []byte) ([]procedure.Party, error) { return nil, nil }}
 	require.Equal(t, []string{
 		"its intake names parties exactly when a stage excludes some",
 	}, check(lawful(), namer).faults)

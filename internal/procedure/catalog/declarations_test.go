@@ -17,6 +17,7 @@ import (
 	"gongzhi/internal/polls/convention"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/graph"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/purchases/grant"
 	"gongzhi/internal/purchases/grant/project"
 	"gongzhi/internal/purchases/purchase"
@@ -58,7 +59,7 @@ func inEveryVersion(p procedure.Procedure) (all []procedure.Procedure) {
 }
 
 // compareDeclarations returns the procedure with the faults of its lists.
-func compareDeclarations(p procedure.Procedure, intake procedure.Intake) *subject {
+func compareDeclarations(p procedure.Procedure, intake hook.Intake) *subject {
 	s := &subject{Procedure: p, intake: intake, used: map[exception]bool{}}
 	s.checkFieldNames()
 	s.checkFactNames()
@@ -201,7 +202,7 @@ func TestConformance_DeclarationsAgreeWithTheFormAndTheGraph(t *testing.T) {
 }
 
 // declared returns a small procedure whose lists agree: review, hearing, a display, decision, and an amendment.
-func declared() (procedure.Procedure, procedure.Intake) {
+func declared() (procedure.Procedure, hook.Intake) {
 	newStage := func(name string, then ...string) procedure.Stage {
 		return procedure.Stage{
 			Name:    name,
@@ -224,7 +225,7 @@ func declared() (procedure.Procedure, procedure.Intake) {
 		Graph: graph.New(graph.Step(review).Ends(procedure.Object, procedure.Rejected, "不同意"), graph.Step(hearing),
 			graph.Wait("display", "公示"), graph.Step(decision), graph.End(), graph.Optional(move)),
 	}
-	return p, procedure.Intake{
+	return p, hook.Intake{
 		Corrections: procedure.CorrectionRules{
 			Names:    []string{"people.name"},
 			Sections: [][]string{{"review", "hearing", "decision"}},
@@ -243,7 +244,7 @@ func TestConformance_FindsPlantedDisagreements(t *testing.T) {
 	require.Empty(t, compareDeclarations(declared()).faults)
 	const review, hearing, decision, move = 0, 1, 2, 3
 	type P = *procedure.Procedure
-	type I = *procedure.Intake
+	type I = *hook.Intake
 
 	hour := []string{"hour"}
 	for want, plant := range map[string]func(P, I){

@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/slicex"
 )
 
@@ -24,7 +25,7 @@ const fieldsHead = `| Field | Entered at | Shown at | Reviewed at | Marks | A co
 
 // describeFields returns the table of a procedure's fields. An earlier version has only the rows that differ from the
 // next one's.
-func describeFields(p procedure.Procedure, intake procedure.Intake) string {
+func describeFields(p procedure.Procedure, intake hook.Intake) string {
 	text := "# " + p.Name + "\n"
 	var next []string
 	for i, version := range inEveryVersion(p) {
@@ -42,7 +43,7 @@ func describeFields(p procedure.Procedure, intake procedure.Intake) string {
 }
 
 // listFieldRows returns a row for each field of the form, and for each fact that a trigger names.
-func listFieldRows(p procedure.Procedure, intake procedure.Intake) (rows []string) {
+func listFieldRows(p procedure.Procedure, intake hook.Intake) (rows []string) {
 	addRow := func(name string, cells ...[]string) {
 		texts := slicex.Map(cells, func(cell []string) string { return strings.Join(cell, "; ") })
 		rows = append(rows, "| "+name+" | "+strings.Join(texts, " | ")+" |\n")
@@ -78,7 +79,7 @@ func listFieldRows(p procedure.Procedure, intake procedure.Intake) (rows []strin
 
 // listStagesOfField returns the stages that write a field, that show it, and that review it after its first entry.
 func listStagesOfField(
-	p procedure.Procedure, intake procedure.Intake, writable map[string][]string, field string,
+	p procedure.Procedure, intake hook.Intake, writable map[string][]string, field string,
 ) (entered, shown, reviewed []string) {
 	var entries []string // the steps that enter it; empty for the filing
 	if slices.Contains(writable[""], field) {
@@ -114,7 +115,7 @@ func listStagesOfField(
 }
 
 // listMarks returns the names of the other lists that have a field.
-func listMarks(p procedure.Procedure, intake procedure.Intake, field string) (marks []string) {
+func listMarks(p procedure.Procedure, intake hook.Intake, field string) (marks []string) {
 	private, _ := p.Private() // the conformance tests report a layout that cannot be read
 	lists := map[string][]string{
 		"clerical": intake.Corrections.Clerical, "fixed": p.Fixed, "early": p.Early, "computed": p.Computed,
@@ -188,7 +189,7 @@ func TestFieldTables(t *testing.T) {
 func TestFieldTables_ShowEveryChange(t *testing.T) {
 	t.Parallel()
 	type P = *procedure.Procedure
-	type I = *procedure.Intake
+	type I = *hook.Intake
 
 	day := []string{"day"}
 	for want, plant := range map[string]func(P, I){

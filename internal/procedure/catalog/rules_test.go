@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/rules"
 )
 
@@ -18,7 +19,7 @@ import (
 // subject is a procedure under test.
 type subject struct {
 	procedure.Procedure
-	intake procedure.Intake
+	intake hook.Intake
 	faults []string
 	used   map[exception]bool // the exceptions that it has needed
 }
@@ -284,7 +285,7 @@ func (s *subject) refusedAtTheDoor(name, value string) bool {
 }
 
 // check says which rules a procedure breaks.
-func check(p procedure.Procedure, intake procedure.Intake) *subject {
+func check(p procedure.Procedure, intake hook.Intake) *subject {
 	s := &subject{Procedure: p, intake: intake, used: map[exception]bool{}}
 	for _, rule := range []func(){
 		s.declaredWrites, s.enteredOnce, s.namedAmendments, s.partiesAreReferences, s.recusal, s.wayOn, s.boundedValues,

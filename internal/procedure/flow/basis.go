@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/plaintext"
 	"gongzhi/rules"
 )
 
@@ -27,7 +28,7 @@ func (d *Definition) withDefaultBases() *Definition {
 func (d *Definition) omittedBases() (omitted []*procedure.Basis) {
 	add := func(b *procedure.Basis, periods ...Period) {
 		isFixed := slices.ContainsFunc(periods, func(p Period) bool { return p.Fixed })
-		if procedure.IsBlank(b.Text) && !isFixed {
+		if plaintext.IsBlank(b.Text) && !isFixed {
 			omitted = append(omitted, b)
 		}
 	}

@@ -11,6 +11,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/plaintext"
 )
 
 // This file is the entry point for validating a definition before it is published. The checker first looks at each
@@ -152,7 +153,7 @@ func (c *checker) checkName(name string) {
 // requireText adds a flaw if text is blank or fails checkLength with the limit most. what names the
 // text in the message.
 func (c *checker) requireText(text, what string, most int) {
-	if procedure.IsBlank(text) {
+	if plaintext.IsBlank(text) {
 		c.addFlaw("text.missing", "请写明%s", what)
 	}
 	c.checkLength(text, what, most)

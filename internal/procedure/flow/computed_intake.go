@@ -12,6 +12,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/claims"
 	"gongzhi/internal/procedure/flow/solver"
 	"gongzhi/internal/slicex"
 )
@@ -22,8 +23,8 @@ import (
 type computedState struct {
 	derived map[string]any // the computed values by field; a nil value empties the field
 	unknown []string       // computed fields that have an invalid source
-	persons []procedure.PersonSeen
-	cases   map[string][]procedure.PersonCase // keyed by identity number
+	persons []claims.PersonSeen
+	cases   map[string][]claims.PersonCase // keyed by identity number
 }
 
 // computedValue is a computed value, or the reason why there is none.
@@ -204,17 +205,17 @@ var errNoPersons = errors.New("the intake cannot look up the cases of a person")
 
 // loadCasesOf returns this procedure's cases of the person with this identity number, cached for this validation. It
 // records the number in r.persons, so that the store can detect a concurrent filing for the same person.
-func (r *formReader) loadCasesOf(ctx context.Context, number string) ([]procedure.PersonCase, error) {
+func (r *formReader) loadCasesOf(ctx context.Context, number string) ([]claims.PersonCase, error) {
 	if found, known := r.cases[number]; known {
 		return found, nil
 	}
-	persons, ok := r.Reads.(procedure.Persons)
+	persons, ok := r.Reads.(claims.Persons)
 	if !ok {
 		return nil, errNoPersons
 	}
 	found, seen, err := persons.CasesOfPerson(ctx, r.Procedure.Kind, number)
 	r.cases[number] = found
-	r.persons = append(r.persons, procedure.PersonSeen{Kind: r.Procedure.Kind, Number: number, Seen: seen})
+	r.persons = append(r.persons, claims.PersonSeen{Kind: r.Procedure.Kind, Number: number, Seen: seen})
 	return found, err
 }
 
@@ -236,10 +237,10 @@ func (d *Definition) listNumbers(field string, values Values) []string {
 }
 
 // caseLookup returns the cases of the person with an identity number.
-type caseLookup func(ctx context.Context, number string) ([]procedure.PersonCase, error)
+type caseLookup func(ctx context.Context, number string) ([]claims.PersonCase, error)
 
 // loadCasesOfAll returns the cases of several people, each case once.
-func loadCasesOfAll(ctx context.Context, numbers []string, load caseLookup) (all []procedure.PersonCase, err error) {
+func loadCasesOfAll(ctx context.Context, numbers []string, load caseLookup) (all []claims.PersonCase, err error) {
 	for _, number := range numbers {
 		found, err := load(ctx, number)
 		if err != nil {
@@ -250,9 +251,9 @@ func loadCasesOfAll(ctx context.Context, numbers []string, load caseLookup) (all
 	return all, nil
 }
 
-func appendNewCases(all, more []procedure.PersonCase) []procedure.PersonCase {
+func appendNewCases(all, more []claims.PersonCase) []claims.PersonCase {
 	for _, c := range more {
-		if !slices.ContainsFunc(all, func(o procedure.PersonCase) bool { return o.Number == c.Number }) {
+		if !slices.ContainsFunc(all, func(o claims.PersonCase) bool { return o.Number == c.Number }) {
 			all = append(all, c)
 		}
 	}
@@ -262,7 +263,7 @@ func appendNewCases(all, more []procedure.PersonCase) []procedure.PersonCase {
 // collectPersons loads the cases of each identity number that the stage writes, and returns all numbers looked up so
 // far. The store indexes every number, because a later version of the definition may count cases by it. An intake
 // without such lookups loads none.
-func (r *formReader) collectPersons(ctx context.Context) ([]procedure.PersonSeen, error) {
+func (r *formReader) collectPersons(ctx context.Context) ([]claims.PersonSeen, error) {
 	s := r.Definition.Stage(r.who.Stage)
 	for _, f := range r.Definition.Form {
 		if f.Type != procedure.FieldID || (f.At != r.who.Stage && (f.At != "" || !s.Corrects) && !s.rewrites(f.Name)) {
@@ -285,12 +286,12 @@ func (r *formReader) countCases(ctx context.Context, f Field, stored json.RawMes
 		return computedValue{}, err
 	}
 
-	own := findFirst(all, func(c procedure.PersonCase) bool {
+	own := findFirst(all, func(c claims.PersonCase) bool {
 		_, isCorrected := procedure.PastOf(ctx, c.Number) // the Filer of a filing names no case
 		return isCorrected || c.Number == r.who.Case
 	})
 
-	n := int64(len(r.Definition.selectCountedCases(f, r.values, cmp.Or(own, &procedure.PersonCase{}).Number, all)))
+	n := int64(len(r.Definition.selectCountedCases(f, r.values, cmp.Or(own, &claims.PersonCase{}).Number, all)))
 	was, _ := f.parseValue(stored)
 	switch {
 	case own == nil || was.Is == "" || !r.Definition.hasSamePersonAndChoices(f, r.values, own.Forms[0], true):
@@ -306,10 +307,10 @@ func (r *formReader) countCases(ctx context.Context, f Field, stored json.RawMes
 // selectCountedCases returns those of a person's cases that the field f counts: filed within its period, with the same
 // choices, and not the case with the number own.
 func (d *Definition) selectCountedCases(
-	f Field, values Values, own string, all []procedure.PersonCase,
-) []procedure.PersonCase {
+	f Field, values Values, own string, all []claims.PersonCase,
+) []claims.PersonCase {
 	filed, c := solver.DayOf(values.Get(FiledOn).number()), f.Computed
-	return slices.DeleteFunc(slices.Clone(all), func(other procedure.PersonCase) bool {
+	return slices.DeleteFunc(slices.Clone(all), func(other claims.PersonCase) bool {
 		day := calendar.DateOf(other.Filed)
 		apart := (c.SameYear && day.Year != filed.Year) ||
 			(c.Period != nil &&
@@ -357,11 +358,11 @@ func (d *Definition) CountsCases() bool { return slices.ContainsFunc(d.Form, Fie
 // CountedCases returns the same person's other cases that the computed fields of a stored form would count today.
 // number, raw and filed are the case's number, form and time of filing.
 func (p *Published) CountedCases(
-	ctx context.Context, persons procedure.Persons, number string, raw []byte, filed time.Time,
-) (all []procedure.PersonCase, err error) {
+	ctx context.Context, persons claims.Persons, number string, raw []byte, filed time.Time,
+) (all []claims.PersonCase, err error) {
 	d := p.Definition
 	values := append(d.parseStoredForm(raw), Value{Name: FiledOn, Is: calendar.DateOf(filed).String()})
-	load := func(ctx context.Context, card string) ([]procedure.PersonCase, error) {
+	load := func(ctx context.Context, card string) ([]claims.PersonCase, error) {
 		found, _, err := persons.CasesOfPerson(ctx, p.Procedure.Kind, card)
 		return found, err
 	}

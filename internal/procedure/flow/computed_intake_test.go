@@ -12,6 +12,8 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/claims"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/rules/identity"
 )
 
@@ -57,7 +59,7 @@ func computingX(t *testing.T, field string) *Published {
 }
 
 // told is the last thing that a check says of x.
-func told(t *testing.T, in procedure.Intake, form string, who procedure.Filer, now time.Time) (message string) {
+func told(t *testing.T, in hook.Intake, form string, who procedure.Filer, now time.Time) (message string) {
 	check, err := in.Check(t.Context(), []byte(form), who, now)
 	require.NoError(t, err)
 	for _, f := range check.Findings {
@@ -149,10 +151,10 @@ func TestAnAgeRisesAtMidnightInChina(t *testing.T) {
 // earlierCases is a district in which everybody has the same cases.
 type earlierCases struct {
 	district
-	cases []procedure.PersonCase
+	cases []claims.PersonCase
 }
 
-func (e earlierCases) CasesOfPerson(context.Context, procedure.Kind, string) ([]procedure.PersonCase, int64, error) {
+func (e earlierCases) CasesOfPerson(context.Context, procedure.Kind, string) ([]claims.PersonCase, int64, error) {
 	return e.cases, int64(len(e.cases)), nil
 }
 
@@ -170,7 +172,7 @@ func TestCasesAreCountedByPersonCauseAndTime(t *testing.T) {
 		{friday, form(card, "火灾")},
 		{friday, form(cardOf(1950, 1, 2), "重病")}, // the number was corrected since
 	} {
-		reads.cases = append(reads.cases, procedure.PersonCase{
+		reads.cases = append(reads.cases, claims.PersonCase{
 			Number: fmt.Sprint(i),
 			Filed:  c.filed,
 			Forms:  []json.RawMessage{[]byte(c.form)},
@@ -200,7 +202,7 @@ func TestAHouseholdIsCountedByEachOfItsMembers(t *testing.T) {
 	require.NoError(t, err)
 
 	reads := earlierCases{
-		cases: []procedure.PersonCase{{Number: "1", Filed: friday, Forms: []json.RawMessage{form(1, 2)}}},
+		cases: []claims.PersonCase{{Number: "1", Filed: friday, Forms: []json.RawMessage{form(1, 2)}}},
 	}
 	for filed, want := range map[string]int{
 		string(form(2, 3)): 1,

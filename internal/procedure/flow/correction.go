@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/jsontree"
 	"gongzhi/internal/slicex"
 	"gongzhi/rules"
 )
@@ -44,7 +45,7 @@ func (i intake) correctionRules() procedure.CorrectionRules {
 // private field.
 func finalConsent(checkbox string) procedure.Final {
 	isTicked := func(p procedure.Progress) bool {
-		return slices.Contains(procedure.NewPatch(nil, p.Corrected).Members(), checkbox)
+		return slices.Contains(jsontree.NewPatch(nil, p.Corrected).Members(), checkbox)
 	}
 	return procedure.Final{
 		Trigger: procedure.Trigger{Fields: []string{checkbox}, Once: isTicked},

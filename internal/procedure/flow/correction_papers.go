@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/slicex"
 )
 
@@ -26,7 +27,7 @@ func (n Notice) Draft(name, signer string, values Values) procedure.Posted {
 func (tr *tracer) redraftNotices(ctx context.Context) (all []procedure.Redrafted, err error) {
 	d := tr.Definition
 	readAll := func() ([]procedure.Event, error) { return tr.Was, nil }
-	board, err := procedure.NewNoticeBoard(procedure.Intake{MarkNotices: d.markNotices}, tr.Was, readAll)
+	board, err := hook.NewNoticeBoard(hook.Intake{MarkNotices: d.markNotices}, tr.Was, readAll)
 	if err != nil {
 		return nil, err
 	}

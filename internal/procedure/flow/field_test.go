@@ -12,6 +12,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/finance"
 	"gongzhi/rules/identity"
 )
 
@@ -297,10 +298,10 @@ func FuzzHousehold(f *testing.F) {
 func TestADefinitionSaysWhereItsInvoicesAre(t *testing.T) {
 	t.Parallel()
 	d := Template("claim")
-	require.Equal(t, []procedure.InvoiceField{{Table: "receipts", Number: "number", Code: "code"}}, d.invoiceFields())
+	require.Equal(t, []finance.InvoiceField{{Table: "receipts", Number: "number", Code: "code"}}, d.invoiceFields())
 
 	earlier := templateOfFormat10("claim")
-	require.Equal(t, []procedure.InvoiceField{{Table: "receipts", Number: "number"}}, earlier.invoiceFields())
+	require.Equal(t, []finance.InvoiceField{{Table: "receipts", Number: "number"}}, earlier.invoiceFields())
 	earlier.Format = Format
 	require.Empty(t, earlier.invoiceFields(), "today's format declares them")
 	earlier = templateOfFormat10("claim")

@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/finance"
 	"gongzhi/internal/slicex"
 	"gongzhi/rules"
 	"gongzhi/rules/identity"
@@ -152,7 +153,7 @@ func (r *formReader) checkIdentityNumber(f Field, text string) {
 }
 
 func (r *formReader) checkAccount(f Field, text string) {
-	if _, why := procedure.ParseAccount(text); why != "" {
+	if _, why := finance.ParseAccount(text); why != "" {
 		r.addError("form.account", f, "「%s」%s", f.Title, why)
 	}
 }

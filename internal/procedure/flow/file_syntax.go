@@ -13,7 +13,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/plaintext"
 	"gongzhi/internal/slicex"
 )
 
@@ -90,7 +90,7 @@ func isInvisible(r rune) bool {
 // sourceLines splits a file into lines, whichever system has saved it, and blanks Markdown code fences. It refuses a
 // file with garbled or invisible characters.
 func sourceLines(file []byte) ([]string, error) {
-	lines := strings.Split(procedure.NormalizeLines(string(file)), "\n")
+	lines := strings.Split(plaintext.NormalizeLines(string(file)), "\n")
 	for i, line := range lines {
 		if strings.HasPrefix(line, "```") { // the fence around a text that was copied from a document
 			lines[i] = ""

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/finance"
 	"gongzhi/internal/slicex"
 )
 
@@ -22,7 +23,7 @@ func (d *Definition) hasUntickedPayment() bool {
 
 // isTitledAsPaid reports whether a payer would pay f, and not the amount other that is entered beside it.
 func (f Field) isTitledAsPaid(other Field) bool {
-	return procedure.FieldTitle(f.Title).IsPaidRatherThan(procedure.FieldTitle(other.Title))
+	return finance.FieldTitle(f.Title).IsPaidRatherThan(finance.FieldTitle(other.Title))
 }
 
 // hasSecondAmount reports whether the form has two amounts that might be paid.
@@ -35,7 +36,7 @@ func (e *explorer) hasSecondAmount() bool {
 }
 
 func (f Field) isTitledAsPayee() bool {
-	title := procedure.FieldTitle(f.Title)
+	title := finance.FieldTitle(f.Title)
 	return f.Type != procedure.FieldRows && (title.NamesPayee() || title.NamesAccount())
 }
 
@@ -59,7 +60,7 @@ func (d *Definition) guessesPayments() bool {
 
 // formerInvoiceFields returns the column with the receipts' numbers in a copy of a template for expenses. Before format
 // 11 these templates did not declare it. The names identify it, because a copy may no longer name its template.
-func (d *Definition) formerInvoiceFields() []procedure.InvoiceField {
+func (d *Definition) formerInvoiceFields() []finance.InvoiceField {
 	table := d.Field("receipts")
 	if table == nil || d.Format >= format11 || !d.hasLine(func(l *Line) bool { return l.Ask.canPay() }) {
 		return nil
@@ -67,5 +68,5 @@ func (d *Definition) formerInvoiceFields() []procedure.InvoiceField {
 	if !slices.ContainsFunc(table.Columns, func(c Field) bool { return c.Name == "number" }) {
 		return nil
 	}
-	return []procedure.InvoiceField{{Table: "receipts", Number: "number"}}
+	return []finance.InvoiceField{{Table: "receipts", Number: "number"}}
 }

@@ -18,6 +18,10 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/claims"
+	"gongzhi/internal/procedure/finance"
+	"gongzhi/internal/procedure/hook"
+	"gongzhi/internal/procedure/schedule"
 	"gongzhi/rules/identity"
 )
 
@@ -36,9 +40,9 @@ type intake struct {
 
 // Intake returns the functions that validate this version's forms, convert them to filings, and read their
 // parties and communities.
-func (p *Published) Intake(r Reads) procedure.Intake {
+func (p *Published) Intake(r Reads) hook.Intake {
 	i := intake{r, p}
-	return procedure.Intake{
+	return hook.Intake{
 		// A revision may change which fields the applicant would have been asked for, and may name a unit
 		// that he could not.
 		StepRules:   procedure.StepRules{Codes: []string{"form.unasked", "form.required", "form.unit", "form.ahead"}},
@@ -89,7 +93,7 @@ func (i intake) readForm(ctx context.Context, raw []byte, who procedure.Filer, n
 	}
 
 	r := &formReader{intake: i, who: who, today: calendar.DateOf(now)}
-	r.derived, r.cases = map[string]any{}, map[string][]procedure.PersonCase{}
+	r.derived, r.cases = map[string]any{}, map[string][]claims.PersonCase{}
 	filed := calendar.DateOf(cmp.Or(who.Filed, now))
 	filer, err := i.readFiler(ctx, applicantOf(who), filed)
 	if err != nil {
@@ -201,7 +205,7 @@ func (f Field) parseValue(raw json.RawMessage) (Value, error) {
 			card, _ := identity.ParseCard(v.Is)
 			v.Is = cmp.Or(card.Number, v.Is)
 		case procedure.FieldAccount:
-			number, _ := procedure.ParseAccount(v.Is)
+			number, _ := finance.ParseAccount(v.Is)
 			v.Is = cmp.Or(number, v.Is)
 		}
 	}
@@ -435,20 +439,20 @@ func (r *formReader) ownCommunity() string {
 }
 
 // Check validates a form, and returns the findings with the computed and the suggested values.
-func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
+func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (hook.Check, error) {
 	r, err := i.readForm(ctx, raw, who, now)
 	if err != nil {
-		return procedure.Check{}, err
+		return hook.Check{}, err
 	}
 
 	persons, err := r.collectPersons(ctx)
 	if err != nil {
-		return procedure.Check{}, err
+		return hook.Check{}, err
 	}
 	proposed, err := r.proposeValues(ctx)
 	maps.Copy(r.derived, r.obsoleteFields())
 
-	return procedure.Check{
+	return hook.Check{
 		Findings: slices.Compact(r.findings),
 		Proposed: proposed,
 		Derived:  r.derived,
@@ -554,11 +558,11 @@ func (i intake) File(
 	return f, title, err
 }
 
-// Suppose implements procedure.Intake.Suppose for a forecast. It never supplies assumed facts; it only sets Unknown if
+// Suppose implements hook.Intake.Suppose for a forecast. It never supplies assumed facts; it only sets Unknown if
 // the stage s.Stage fills in a field that some line reads, so that the forecast cannot go on past that stage.
-func (d *Definition) Suppose(s procedure.Supposing) (procedure.Supposed, error) {
+func (d *Definition) Suppose(s schedule.Supposing) (schedule.Supposed, error) {
 	used := d.usedNames()
-	return procedure.Supposed{
+	return schedule.Supposed{
 		Unknown: slices.ContainsFunc(d.Form, func(f Field) bool {
 			return f.At == s.Stage && slices.Contains(used, f.Name)
 		}),

@@ -12,6 +12,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 )
 
 type district struct{}
@@ -49,7 +50,7 @@ func (district) Registered(
 
 var friday = time.Date(2026, 11, 20, 19, 40, 0, 0, calendar.Zone)
 
-func lending(t *testing.T) procedure.Intake {
+func lending(t *testing.T) hook.Intake {
 	d := meeting()
 	d.Title, d.Concerned = "{matter}：{places}", "places"
 	d.Form = append(d.Form,

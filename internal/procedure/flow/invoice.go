@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/finance"
 	"gongzhi/internal/slicex"
 )
 
@@ -24,11 +25,11 @@ func (f Field) columnsWith(part InvoicePart) []string {
 }
 
 // invoiceFields returns where the form has invoices.
-func (d *Definition) invoiceFields() (fields []procedure.InvoiceField) {
+func (d *Definition) invoiceFields() (fields []finance.InvoiceField) {
 	for _, f := range d.Form {
 		for _, number := range f.columnsWith(InvoiceNumber) {
 			code := append(f.columnsWith(InvoiceCode), "")[0]
-			fields = append(fields, procedure.InvoiceField{Table: f.Name, Number: number, Code: code})
+			fields = append(fields, finance.InvoiceField{Table: f.Name, Number: number, Code: code})
 		}
 	}
 	if len(fields) == 0 {

@@ -11,13 +11,14 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/claims"
 	"gongzhi/internal/slicex"
 	"gongzhi/rules/identity"
 )
 
 type noEarlierCases struct{ district }
 
-func (noEarlierCases) CasesOfPerson(context.Context, procedure.Kind, string) ([]procedure.PersonCase, int64, error) {
+func (noEarlierCases) CasesOfPerson(context.Context, procedure.Kind, string) ([]claims.PersonCase, int64, error) {
 	return nil, 0, nil
 }
 

@@ -4,15 +4,16 @@ import (
 	"slices"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 )
 
-// markNotices implements procedure.Intake.MarkNotices. A line that publishes again replaces its notice, unless it runs
+// markNotices implements hook.Intake.MarkNotices. A line that publishes again replaces its notice, unless it runs
 // for each unit or period. What was displayed for objections is void if the case then fails, or starts over.
-func (d *Definition) markNotices(b *procedure.NoticeBoard) error {
+func (d *Definition) markNotices(b *hook.NoticeBoard) error {
 	var lines []string
 	for _, n := range b.Notices {
 		if n.Objections != "" && b.HasEndedAs(procedure.Rejected, procedure.Refused, procedure.Revoked) {
-			b.Mark(n.Notice, procedure.Overtaking{State: procedure.NoticeVoid, Why: "本事项不再办理"})
+			b.Mark(n.Notice, hook.Overtaking{State: hook.NoticeVoid, Why: "本事项不再办理"})
 		}
 		if n.What != "" && !slices.Contains(lines, n.What) {
 			lines = append(lines, n.What)
@@ -36,7 +37,7 @@ func (d *Definition) markNotices(b *procedure.NoticeBoard) error {
 
 // markReturned voids the last notice of a line that took objections, if an answer has since returned the case to that
 // line or to one before it. The next round may never reach that line.
-func (d *Definition) markReturned(b *procedure.NoticeBoard, line string) error {
+func (d *Definition) markReturned(b *hook.NoticeBoard, line string) error {
 	shown := b.Find(line)
 	n := shown[len(shown)-1]
 	if n.Objections == "" {
@@ -54,7 +55,7 @@ func (d *Definition) markReturned(b *procedure.NoticeBoard, line string) error {
 
 	isUpToLine := func(to string) bool { return to == line || (d.Line(to) != nil && d.isLater(line, to)) }
 	if slices.ContainsFunc(d.listReturnTargets(past, n.Seq), isUpToLine) {
-		b.Mark(n.Notice, procedure.Overtaking{State: procedure.NoticeVoid, Why: "本事项已退回重新办理"})
+		b.Mark(n.Notice, hook.Overtaking{State: hook.NoticeVoid, Why: "本事项已退回重新办理"})
 	}
 	return nil
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 )
 
 func TestAReturnVoidsADisplayOnlyIfTheCaseGoesBackBeforeIt(t *testing.T) {
@@ -40,8 +41,8 @@ func TestAReturnVoidsADisplayOnlyIfTheCaseGoesBackBeforeIt(t *testing.T) {
 		add(procedure.TaskAnswered, row.answer)
 		add(procedure.StageLeft, procedure.Left{Stage: row.answer.Stage, Answer: row.answer.Answer})
 
-		intake := procedure.Intake{MarkNotices: Template(row.template).Expand().markNotices}
-		board, err := procedure.NewNoticeBoard(intake, events, func() ([]procedure.Event, error) { return events, nil })
+		intake := hook.Intake{MarkNotices: Template(row.template).Expand().markNotices}
+		board, err := hook.NewNoticeBoard(intake, events, func() ([]procedure.Event, error) { return events, nil })
 		require.NoError(t, err)
 		assert.Equal(t, row.isVoid, len(board.Overtakings("n1")) > 0, "%+v", row)
 	}

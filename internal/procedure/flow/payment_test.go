@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/plaintext"
 )
 
 // newRepair returns a definition in which the head approves the cost of a repair above a limit, and the cashier pays.
@@ -109,7 +110,7 @@ func TestTheDeclarationOfAPaymentIsChecked(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			d := newRepair()
 			c.change(d, d.Stage("pay"))
-			require.ElementsMatch(t, slices.DeleteFunc([]string{c.want}, procedure.IsBlank), findingsOf(d))
+			require.ElementsMatch(t, slices.DeleteFunc([]string{c.want}, plaintext.IsBlank), findingsOf(d))
 		})
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/finance"
 )
 
 // This file guesses from the Chinese title of a form field whether it holds personal data: an identity number, a bank
@@ -72,7 +73,7 @@ func (f Field) describePersonalData() string {
 // listNameFields returns the dotted paths of those fields and columns whose titles say that they name a person.
 func listNameFields(fields []Field) (paths []string) {
 	for _, f := range fields {
-		isName := procedure.Column{Title: f.Title}.NamesPerson() || procedure.FieldTitle(f.Title).NamesPayee()
+		isName := procedure.Column{Title: f.Title}.NamesPerson() || finance.FieldTitle(f.Title).NamesPayee()
 		if isName && f.Type == procedure.FieldText {
 			paths = append(paths, f.Name)
 		}

@@ -128,7 +128,7 @@ func (d *Definition) isEnteredBeside(f, read Field) bool {
 	return isBeside && !isBasis
 }
 
-// tiersOfCase implements procedure.Intake.Tiers.
+// tiersOfCase implements hook.Intake.Tiers.
 func (d *Definition) tiersOfCase(payment string, form map[string]json.RawMessage) []procedure.Tier {
 	var values Values
 	for _, f := range d.Form {

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/finance"
 	"gongzhi/internal/purchases"
 	"gongzhi/internal/slicex"
 	"gongzhi/rules/identity"
@@ -38,7 +39,7 @@ func (b *Book) PayeeDoubts(p Payment) procedure.Findings {
 	}
 
 	repeats := func(e Entry) bool {
-		return e.Payment != nil && e.Payment.Fen == p.Fen && procedure.ShareInvoice(e.Payment.Invoices(), p.Invoices())
+		return e.Payment != nil && e.Payment.Fen == p.Fen && finance.ShareInvoice(e.Payment.Invoices(), p.Invoices())
 	}
 	if slices.ContainsFunc(b.EntriesInForce(), repeats) {
 		found.Doubt(CodeTwice, "invoice", "发票 %s 已有相同金额的支付记录，请核对是否重复支付", p.Invoice)
@@ -47,10 +48,10 @@ func (b *Book) PayeeDoubts(p Payment) procedure.Findings {
 }
 
 // Invoices returns the invoices that a payment names.
-func (p Payment) Invoices() []procedure.Invoice { return procedure.ParseInvoices(p.Invoice, "") }
+func (p Payment) Invoices() []finance.Invoice { return finance.ParseInvoices(p.Invoice, "") }
 
 // PaidInvoices returns the invoices of the payments in force.
-func (b *Book) PaidInvoices() (all []procedure.Invoice) {
+func (b *Book) PaidInvoices() (all []finance.Invoice) {
 	for _, e := range b.EntriesInForce() {
 		if e.Payment != nil && !b.Void {
 			all = append(all, e.Payment.Invoices()...)

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"strconv"
 
-	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/purchases/purchase"
 	"gongzhi/rules"
 )
@@ -26,10 +26,10 @@ var approvalFormFields = []string{
 
 // brief returns the proposals to the stages that decide whether there are enough, the ranking to the one that selects,
 // and the list of grants to those that follow.
-func brief(_ context.Context, in procedure.Briefing) (procedure.Brief, error) {
+func brief(_ context.Context, in hook.Briefing) (hook.Brief, error) {
 	f, err := Parse(in.Form)
 	if err != nil {
-		return procedure.Brief{}, err
+		return hook.Brief{}, err
 	}
 	switch in.Stage {
 	case Completion.Name, None.Name, Few.Name:
@@ -39,13 +39,13 @@ func brief(_ context.Context, in procedure.Briefing) (procedure.Brief, error) {
 	case Decision.Name, Objections.Name, Result.Name, Opening.Name, Succession.Name, Summary.Name, "":
 		return f.briefOfGrants(), nil
 	}
-	return procedure.Brief{}, nil
+	return hook.Brief{}, nil
 }
 
 // briefOfProposals returns the proposals with the result of their screening.
-func (f Form) briefOfProposals() (b procedure.Brief) {
-	table := procedure.BriefTable{
-		Columns: []procedure.BriefColumn{
+func (f Form) briefOfProposals() (b hook.Brief) {
+	table := hook.BriefTable{
+		Columns: []hook.BriefColumn{
 			{Title: "社会组织", Main: true},
 			{Title: "项目"},
 			{Title: "申请金额（元）", Numeric: true},
@@ -70,14 +70,14 @@ func (f Form) briefOfProposals() (b procedure.Brief) {
 
 // briefOfGrants returns the list of grants with its sum, and the doubts of the review. It is empty for a reader who may
 // not read the list.
-func (f Form) briefOfGrants() (b procedure.Brief) {
+func (f Form) briefOfGrants() (b hook.Brief) {
 	if len(f.Grants) == 0 {
 		return b
 	}
 
 	b.Findings = purchase.BriefOfStandings(f.Standings(), f.Signs, "", "").Findings
-	table := procedure.BriefTable{
-		Columns: []procedure.BriefColumn{
+	table := hook.BriefTable{
+		Columns: []hook.BriefColumn{
 			{Title: "名次"},
 			{Title: "社会组织", Main: true},
 			{Title: "得分", Numeric: true},

@@ -10,6 +10,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/purchases"
 	"gongzhi/internal/purchases/purchase"
 	"gongzhi/rules"
@@ -76,7 +77,7 @@ var stageChecks = map[string]stageCheck{
 }
 
 // Check validates a form at a stage; the empty stage is the filing.
-func Check(f Form, stage string, c Context) (result procedure.Check) {
+func Check(f Form, stage string, c Context) (result hook.Check) {
 	at, checked := stageChecks[stage]
 	if !checked {
 		return result
@@ -101,7 +102,7 @@ func Check(f Form, stage string, c Context) (result procedure.Check) {
 }
 
 // postponeClosing proposes the earliest closing day that a correction allows, in place of one that is too near.
-func (ch *checker) postponeClosing(result *procedure.Check) {
+func (ch *checker) postponeClosing(result *hook.Check) {
 	closing := ch.earliestClosingAfterChange()
 	if ch.form.Last.IsZero() || !ch.form.Last.Before(closing) {
 		return
@@ -113,7 +114,7 @@ func (ch *checker) postponeClosing(result *procedure.Check) {
 }
 
 // postponeProjects proposes a later time of the same length for projects that would begin before the call can close.
-func (ch *checker) postponeProjects(result *procedure.Check, closing calendar.Date) {
+func (ch *checker) postponeProjects(result *hook.Check, closing calendar.Date) {
 	f := ch.form
 	if f.From.IsZero() || f.Until.IsZero() || closing.Before(f.From) {
 		return

@@ -7,6 +7,8 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
+	"gongzhi/internal/procedure/schedule"
 	"gongzhi/internal/purchases"
 	"gongzhi/internal/purchases/purchase"
 	"gongzhi/rules"
@@ -18,19 +20,19 @@ import (
 type intake struct{ purchases.Reads }
 
 // Intake returns the functions that validate and file calls for proposals, and that write their notices.
-func Intake(r purchases.Reads) procedure.Intake {
+func Intake(r purchases.Reads) hook.Intake {
 	i := intake{r}
-	return procedure.Intake{
+	return hook.Intake{
 		StepRules:   procedure.StepRules{Fields: []string{"proposals"}},
 		Check:       i.checkEncoded,
-		File:        procedure.FileParsed(Parse, i.File),
+		File:        hook.FileParsed(Parse, i.File),
 		NameSubject: i.NameSubject,
-		Announce:    procedure.AnnounceParsed(Facts.announce),
+		Announce:    hook.AnnounceParsed(Facts.announce),
 		MarkNotices: markNotices,
 		WriteNotice: i.WriteNotice,
 		Suppose:     i.Suppose,
 		Corrections: i.correctionRules(),
-		DraftNotice: procedure.DraftParsed(func(f Facts, notice procedure.Posted) procedure.Posted {
+		DraftNotice: hook.DraftParsed(func(f Facts, notice procedure.Posted) procedure.Posted {
 			return f.Notice(notice.What)
 		}),
 		Matter:       describeMatter,
@@ -43,8 +45,8 @@ func Intake(r purchases.Reads) procedure.Intake {
 // checkEncoded is Check for an encoded form, in which an omitted amount can be told from 0.
 func (i intake) checkEncoded(
 	ctx context.Context, raw []byte, who procedure.Filer, now time.Time,
-) (procedure.Check, error) {
-	check, err := procedure.CheckParsed(Parse, i.Check)(ctx, raw, who, now)
+) (hook.Check, error) {
+	check, err := hook.CheckParsed(Parse, i.Check)(ctx, raw, who, now)
 	if err == nil && who.Stage == Selection.Name {
 		check.Findings = append(check.Findings, requireAmounts(raw)...)
 	}
@@ -83,19 +85,19 @@ func (i intake) NameSubject(ctx context.Context, number, stage, subject string) 
 
 // Check validates a form at the filer's stage. For a new filing it also suggests the unit's last contact person, adds
 // the timetable, and warns if the projects would begin before the grants are published.
-func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
+func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (hook.Check, error) {
 	c := Context{Now: now, Today: calendar.DateOf(now)}
 	var err error
 	if c.Pack, c.Calendar, err = procedure.LoadLaw(ctx, i, who, PackID); err != nil {
-		return procedure.Check{}, err
+		return hook.Check{}, err
 	}
 	if c.Communities, err = i.CommunitiesOf(ctx, who.Actor.Unit); err != nil {
-		return procedure.Check{}, err
+		return hook.Check{}, err
 	}
 
 	if load := stageChecks[who.Stage].load; load != nil {
 		if err := load(i, ctx, form, who.Case, &c); err != nil {
-			return procedure.Check{}, err
+			return hook.Check{}, err
 		}
 	}
 
@@ -105,7 +107,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	}
 	check.Proposed, err = purchase.ProposeContact(ctx, i, who.Actor.Unit, check.Proposed, Kind, purchase.Kind)
 	if err != nil {
-		return procedure.Check{}, err
+		return hook.Check{}, err
 	}
 
 	check.Plan, err = i.buildTimetable(ctx, form, c, who, now)
@@ -178,8 +180,8 @@ func listOnlineProposals(
 // takes its full period.
 func (i intake) buildTimetable(
 	ctx context.Context, f Form, c Context, who procedure.Filer, now time.Time,
-) ([]procedure.PlanStep, error) {
-	t := procedure.Timetable{Seats: i, Calendar: c.Calendar, Who: who, Figures: c.Pack.Values(), Sources: c.Pack.Local}
+) ([]schedule.PlanStep, error) {
+	t := schedule.Timetable{Seats: i, Calendar: c.Calendar, Who: who, Figures: c.Pack.Values(), Sources: c.Pack.Local}
 	t.Differences = Versions.Of(f.Version)
 	at := now
 	stages := []procedure.Stage{Approval, Notice, Screening, Review, Selection, Decision, Objections}

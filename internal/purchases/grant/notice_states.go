@@ -5,11 +5,12 @@ import (
 	"strings"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/purchases/purchase"
 )
 
-// markNotices implements procedure.Intake.MarkNotices.
-func markNotices(b *procedure.NoticeBoard) error {
+// markNotices implements hook.Intake.MarkNotices.
+func markNotices(b *hook.NoticeBoard) error {
 	b.ReplaceRepeated(NoticeCall)
 	b.Amend(NoticeCall, "征集事项有更正", NoticeChange)
 	b.Amend(NoticeChange, "征集事项此后又有更正", NoticeChange)
@@ -35,7 +36,7 @@ func markNotices(b *procedure.NoticeBoard) error {
 			return e.Stage == Objections.Name && e.Answer == purchase.Hold && e.Seq > n.Seq
 		}
 		if slices.ContainsFunc(s.Exits, isUpheld) {
-			b.Mark(n.Notice, procedure.Overtaking{State: procedure.NoticeVoid, Why: "异议成立，重新评审"})
+			b.Mark(n.Notice, hook.Overtaking{State: hook.NoticeVoid, Why: "异议成立，重新评审"})
 		}
 	}
 	return err

@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/blocks"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/purchases"
 	"gongzhi/internal/purchases/purchase"
 	"gongzhi/rules"
@@ -139,7 +140,7 @@ var noticeOfAnswer = map[string]map[procedure.Answer]string{
 
 // announce returns the notice that an answer at a stage will publish, or nil. It also returns nil for NoticeNext and
 // NoticeSummary, because those notices need the event log.
-func (f Facts) announce(stage string, answer procedure.Answer, _ procedure.NoticeInputs) []procedure.Posted {
+func (f Facts) announce(stage string, answer procedure.Answer, _ hook.NoticeInputs) []procedure.Posted {
 	what := noticeOfAnswer[stage][answer]
 	if stage == Objections.Name && answer == procedure.Agree {
 		what = f.noticeAfterObjections()

@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/schedule"
 	"gongzhi/rules"
 )
 
@@ -25,13 +26,13 @@ type Draft struct {
 // MakePlan computes a purchase's schedule from d.Start with the pack's figures; a running case passes its own with
 // Pack.WithValues. It refuses an unknown method, an invalid date, a chosen day for a step whose day cannot be chosen,
 // and a pack without the figures.
-func MakePlan(cal *calendar.Calendar, d Draft, pack rules.Pack) (procedure.DayPlan, error) {
+func MakePlan(cal *calendar.Calendar, d Draft, pack rules.Pack) (schedule.DayPlan, error) {
 	if d.Channel.Label() == "" {
-		return procedure.DayPlan{}, procedure.Errorf(procedure.Invalid, "purchase.channel", "未找到该采购方式：%.40s。",
+		return schedule.DayPlan{}, procedure.Errorf(procedure.Invalid, "purchase.channel", "未找到该采购方式：%.40s。",
 			string(d.Channel))
 	}
 	if !IsPlannable(d.Start) {
-		return procedure.DayPlan{}, procedure.Errorf(procedure.Invalid, "purchase.start",
+		return schedule.DayPlan{}, procedure.Errorf(procedure.Invalid, "purchase.start",
 			"采购开始日期无效，请重新选择。")
 	}
 
@@ -45,11 +46,11 @@ func MakePlan(cal *calendar.Calendar, d Draft, pack rules.Pack) (procedure.DayPl
 
 	k.rows = slices.DeleteFunc(stepRules(d.Channel), func(r stepRule) bool { return !r.appliesTo(d.Channel) })
 	if err := k.checkChosenDays(); err != nil {
-		return procedure.DayPlan{}, err
+		return schedule.DayPlan{}, err
 	}
 	k.scheduleSteps()
 
-	return procedure.DayPlan{
+	return schedule.DayPlan{
 		Steps:    k.steps,
 		Findings: append([]procedure.Finding{}, k.findings...),
 		Calendar: cal.Version(),
@@ -67,7 +68,7 @@ type planner struct {
 	rows          []stepRule
 	days          map[string]calendar.Date   // the days computed so far, by step key
 	earliestBasis map[string]procedure.Basis // the basis of each step's earliest day
-	steps         []procedure.DayStep
+	steps         []schedule.DayStep
 	findings      procedure.Findings
 	err           error
 }
@@ -87,7 +88,7 @@ func (k *planner) checkChosenDays() error {
 // scheduleSteps computes and checks the day of every step. Steps that are counted back from another
 // come in a second pass.
 func (k *planner) scheduleSteps() {
-	found := map[string]procedure.DayStep{}
+	found := map[string]schedule.DayStep{}
 	for _, back := range []bool{false, true} {
 		for _, r := range k.rows {
 			if back != (r.deadline.counting == countBackward) {
@@ -108,8 +109,8 @@ func (k *planner) scheduleSteps() {
 
 // scheduleStep computes the day of one step. there is false if the step it counts from has no day, or if it is an
 // event yet to happen.
-func (k *planner) scheduleStep(r stepRule) (s procedure.DayStep, there bool) {
-	s = procedure.DayStep{Key: r.key, Title: r.title, Basis: procedure.Basis{Text: r.basis, Tag: rules.Default}}
+func (k *planner) scheduleStep(r stepRule) (s schedule.DayStep, there bool) {
+	s = schedule.DayStep{Key: r.key, Title: r.title, Basis: procedure.Basis{Text: r.basis, Tag: rules.Default}}
 	if r.deadline.figure != "" {
 		d, ok := k.computeDeadline(r.deadline)
 		if !ok {
@@ -197,7 +198,7 @@ func (k *planner) computeDeadline(l legalPeriod) (r stepDeadline, ok bool) {
 		k.recordFirstError(err)
 		return r, false
 	}
-	r.basis = procedure.BasisOf(f.Source)
+	r.basis = schedule.BasisOf(f.Source)
 	r.raw = r.Day
 	if period.Unit == calendar.Day && l.counting == countWithin {
 		r.raw = from.AddDays(period.N)
@@ -213,7 +214,7 @@ func (k *planner) recordFirstError(err error) {
 }
 
 // checkStep adds findings if a step's day is outside its legal limits, on a day off, or past.
-func (k *planner) checkStep(r stepRule, s procedure.DayStep) {
+func (k *planner) checkStep(r stepRule, s schedule.DayStep) {
 	said := func(d calendar.Date) string { return d.Seen(k.draft.Today.Start()) }
 	if r.key == Open {
 		if offered, there := k.days[Documents]; there && s.Day.Before(offered) {

@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/schedule"
 	"gongzhi/rules"
 )
 
@@ -26,7 +27,7 @@ func days(t testing.TB, pairs ...string) map[string]calendar.Date {
 	return m
 }
 
-func plan(t testing.TB, d Draft) procedure.DayPlan {
+func plan(t testing.TB, d Draft) schedule.DayPlan {
 	t.Helper()
 	pack, err := rules.Load(PackID)
 	require.NoError(t, err)
@@ -44,7 +45,7 @@ const (
 	latest
 )
 
-func read(t testing.TB, p procedure.DayPlan, key string, w what) string {
+func read(t testing.TB, p schedule.DayPlan, key string, w what) string {
 	t.Helper()
 	s, there := p.Step(key)
 	require.True(t, there, key)

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/purchases"
 )
 
@@ -25,7 +26,7 @@ func TestConditionsThatKeepOutsidersOutAreFlagged(t *testing.T) {
 	require.Empty(t, Form{ScoringRules: ScoringRules{Criteria: usualCriteria(80)}}.findBarriers())
 }
 
-func hasDoubt(c procedure.Check, code string) bool {
+func hasDoubt(c hook.Check, code string) bool {
 	return slices.ContainsFunc(c.Findings, func(f procedure.Finding) bool { return f.Doubt && f.Code == code })
 }
 

@@ -9,6 +9,8 @@ import (
 	"strings"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/jsontree"
+	"gongzhi/internal/procedure/schedule"
 	"gongzhi/internal/purchases"
 	"gongzhi/internal/purchases/planning"
 	"gongzhi/internal/slicex"
@@ -124,7 +126,7 @@ func withRoundCleared(derived map[string]any) map[string]any {
 // IsResent reports whether the finding f only objects to values that the server has removed from the stored form,
 // either for a new round or at the opening. An API client that keeps its own copy of the form still sends those values.
 func IsResent(f procedure.Finding, reached []string, stored, sent json.RawMessage) bool {
-	fields, _ := procedure.DecodeTree(stored).(map[string]any)
+	fields, _ := jsontree.DecodeTree(stored).(map[string]any)
 	_, isOfRound := withRoundCleared(map[string]any{"bidders": nil})[f.Field]
 	isCounted := slices.Contains(Count.Asks, f.Field) && slices.Contains(reached, Count.Name)
 	isCleared := isOfRound && fields[f.Field] == nil && (isCounted || slices.Contains(reached, Again.Name))
@@ -162,7 +164,7 @@ func (ch *checker) checkOpening() {
 	form := ch.form
 	if ch.Today.Before(form.Open) {
 		ch.Block("purchase.open_early", "bidders", "截止时间为%s，此前不得开启响应文件（%s）",
-			form.Open.Long(), procedure.BasisOf(ch.Pack.Figures[planning.WindowFigure(form.Channel)].Source).Text)
+			form.Open.Long(), schedule.BasisOf(ch.Pack.Figures[planning.WindowFigure(form.Channel)].Source).Text)
 	}
 	ch.doubtOpenChallenges()
 

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/purchases"
 	"gongzhi/internal/slicex"
 	"gongzhi/rules"
@@ -43,7 +44,7 @@ var approvalFormFields = []string{
 // brief returns the scoring rules to the reviewers, the ranking and the price to the stages that follow the evaluation,
 // the communities' opinions to the stages that weigh them, the bidders and forfeits to the return of deposits, and why
 // a round has failed to the stage that follows that.
-func brief(_ context.Context, in procedure.Briefing) (brief procedure.Brief, err error) {
+func brief(_ context.Context, in hook.Briefing) (brief hook.Brief, err error) {
 	f, err := Parse(in.Form)
 	if err != nil {
 		return brief, err
@@ -98,7 +99,7 @@ func brief(_ context.Context, in procedure.Briefing) (brief procedure.Brief, err
 	case Payment.Name:
 		award, isAnswered := s.LastAnswer(Award.Name)
 		if winner := s.Result().Winner; winner != nil && isAnswered {
-			brief.Headline = procedure.DescribeApproval(award.Moment, award.Title,
+			brief.Headline = hook.DescribeApproval(award.Moment, award.Title,
 				fmt.Sprintf("%s，%s 元", winner.Supplier, rules.Yuan(winner.Price)))
 		}
 	case Signature.Name, "":
@@ -115,7 +116,7 @@ func brief(_ context.Context, in procedure.Briefing) (brief procedure.Brief, err
 
 // listOpinions returns each community's answer to its last task of a stage. part is the part of the contract that the
 // tasks rate, or 0 before there is a contract.
-func (s State) listOpinions(stage procedure.Stage, part int) procedure.BriefTable {
+func (s State) listOpinions(stage procedure.Stage, part int) hook.BriefTable {
 	var tasks []procedure.OpenedTask
 	for _, t := range s.Tasks {
 		if t.Stage != stage.Name || t.Added != "" || servedPartOf(t.Opened) != part {
@@ -125,9 +126,9 @@ func (s State) listOpinions(stage procedure.Stage, part int) procedure.BriefTabl
 		tasks = append(tasks, t)
 	}
 
-	table := procedure.BriefTable{
+	table := hook.BriefTable{
 		Title:   stage.Title,
-		Columns: []procedure.BriefColumn{{Title: "社区", Main: true}, {Title: "答复"}, {Title: "具体意见"}},
+		Columns: []hook.BriefColumn{{Title: "社区", Main: true}, {Title: "答复"}, {Title: "具体意见"}},
 	}
 	for _, t := range tasks {
 		answer := slicex.First(s.Answers, func(a procedure.TaskAnswer) bool { return a.Task == t.Task })
@@ -139,10 +140,10 @@ func (s State) listOpinions(stage procedure.Stage, part int) procedure.BriefTabl
 
 // listDepositors returns the bidders of the round whose deposits are being returned, and which of them has won. It is
 // empty if the form has the bidders of another round, or if they are hidden from the reader.
-func (f Form) listDepositors(s State) procedure.BriefTable {
-	table := procedure.BriefTable{
+func (f Form) listDepositors(s State) hook.BriefTable {
+	table := hook.BriefTable{
 		Title:   "开标时登记的供应商",
-		Columns: []procedure.BriefColumn{{Title: "供应商", Main: true}, {Title: "结果"}},
+		Columns: []hook.BriefColumn{{Title: "供应商", Main: true}, {Title: "结果"}},
 	}
 	if !s.isReturningToLastBidders() {
 		return table
@@ -190,18 +191,18 @@ func (f Form) describeSetback(s State) string {
 
 // briefOfOpening returns the legal basis for opening offers under a procurement method. For an open tender, whose basis
 // the stage itself cites, it returns instead a reminder to count the offers before unsealing them.
-func briefOfOpening(channel rules.Channel) procedure.Brief {
+func briefOfOpening(channel rules.Channel) hook.Brief {
 	switch {
 	case channel == rules.Tender:
-		return procedure.Brief{
+		return hook.Brief{
 			Note: "请先清点、后拆封：纸质与网上递交的合计不足 3 家的，均不拆封，仅登记名称。计入纸质文件后方达到规定家数的，请先在办件页办理「清点纸质文件」。",
 		}
 	case channel == rules.Talks:
-		return procedure.Brief{Basis: lawTalks}
+		return hook.Brief{Basis: lawTalks}
 	case UnderProcurementLaw(channel):
-		return procedure.Brief{Basis: lawOtherways}
+		return hook.Brief{Basis: lawOtherways}
 	}
-	return procedure.Brief{Basis: "系统默认：低于采购限额的，也须登记参与报价的供应商"}
+	return hook.Brief{Basis: "系统默认：低于采购限额的，也须登记参与报价的供应商"}
 }
 
 // compareWithBudget returns the method and the budget, and by how much a price stays below that.
@@ -215,9 +216,9 @@ func (f Form) compareWithBudget(price int64) string {
 
 // briefOfEvaluation returns the ranking with its doubts. It is empty for a reader from whose form the
 // offers were removed.
-func (f Form) briefOfEvaluation(s State) procedure.Brief {
+func (f Form) briefOfEvaluation(s State) hook.Brief {
 	if len(f.Bidders) == 0 || len(f.Offers) == 0 {
-		return procedure.Brief{}
+		return hook.Brief{}
 	}
 	b := BriefOfStandings(f.standings(s, nil), f.Signs, "供应商", "报价（元）")
 	if f.Meeting.Dissent != "" {
@@ -228,12 +229,12 @@ func (f Form) briefOfEvaluation(s State) procedure.Brief {
 
 // BriefOfStandings returns the table of an evaluation by rank, with its ties, low prices, bidders who dropped out and
 // signs of collusion. who and price are the headings of the names and the prices.
-func BriefOfStandings(s purchases.Standings, signs []purchases.Sign, who, price string) (b procedure.Brief) {
-	table := procedure.BriefTable{
-		Columns: []procedure.BriefColumn{{Title: "名次"}, {Title: who, Main: true}, {Title: price, Numeric: true}},
+func BriefOfStandings(s purchases.Standings, signs []purchases.Sign, who, price string) (b hook.Brief) {
+	table := hook.BriefTable{
+		Columns: []hook.BriefColumn{{Title: "名次"}, {Title: who, Main: true}, {Title: price, Numeric: true}},
 	}
 	if s.Scored {
-		table.Columns = append(table.Columns, procedure.BriefColumn{Title: "总分", Numeric: true})
+		table.Columns = append(table.Columns, hook.BriefColumn{Title: "总分", Numeric: true})
 	}
 
 	for _, row := range s.Ranked() {
@@ -248,9 +249,9 @@ func BriefOfStandings(s purchases.Standings, signs []purchases.Sign, who, price 
 	}
 
 	b.AddTable(table)
-	out := procedure.BriefTable{
+	out := hook.BriefTable{
 		Folded:  true,
-		Columns: []procedure.BriefColumn{{Title: who, Main: true}, {Title: "原因"}},
+		Columns: []hook.BriefColumn{{Title: who, Main: true}, {Title: "原因"}},
 	}
 
 	for _, row := range s.Bidders {

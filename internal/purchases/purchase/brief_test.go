@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/purchases"
 	"gongzhi/rules"
 	"gongzhi/test/findingtest"
@@ -50,7 +51,7 @@ func TestTheReviewersSeeTheFactorsAndTheBarriers(t *testing.T) {
 }
 
 // rowsOf returns the rows of a brief's tables, each with its cells joined by spaces.
-func rowsOf(b procedure.Brief) (rows []string) {
+func rowsOf(b hook.Brief) (rows []string) {
 	for _, table := range b.Tables {
 		for _, row := range table.Rows {
 			rows = append(rows, strings.TrimSpace(strings.Join(row.Cells, " ")))

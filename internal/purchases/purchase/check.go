@@ -11,6 +11,8 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
+	"gongzhi/internal/procedure/jsontree"
 	"gongzhi/internal/purchases"
 	"gongzhi/internal/purchases/planning"
 	"gongzhi/rules"
@@ -210,7 +212,7 @@ var stageChecks = map[string]stageCheck{
 
 // Check validates a form at a stage, and returns the findings with the proposed and derived fields. The empty
 // stage is the filing.
-func Check(f Form, stage string, c Context) (result procedure.Check) {
+func Check(f Form, stage string, c Context) (result hook.Check) {
 	ch := checker{Context: c, form: f, stage: stage}
 	var err error
 	ch.rule, err = rules.NewPurchaseRule(c.Pack.Values())
@@ -251,7 +253,7 @@ func (ch *checker) fillOmitted(fields []string, proposed map[string]any) (filled
 	}
 
 	form, _ := json.Marshal(ch.form) // a form is plain data
-	given := procedure.NewPatch(nil, form).Members()
+	given := jsontree.NewPatch(nil, form).Members()
 	for _, field := range fields {
 		if proposed[field] != nil && !slices.Contains(given, field) {
 			filled = withValue(filled, field, proposed[field])

@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/schedule"
 	"gongzhi/internal/purchases"
 	"gongzhi/internal/purchases/planning"
 	"gongzhi/internal/slicex"
@@ -85,7 +86,7 @@ func (ch *checker) checkSurveyIsPast() {
 
 // currentPlan returns the schedule from the notice day, or else today, and whether it could be made. chosen
 // fixes days by step.
-func (ch *checker) currentPlan(chosen map[string]calendar.Date) (procedure.DayPlan, bool) {
+func (ch *checker) currentPlan(chosen map[string]calendar.Date) (schedule.DayPlan, bool) {
 	start := cmp.Or(ch.Days[Start], ch.publicationDay())
 	p, err := planning.MakePlan(ch.Calendar, planning.Draft{
 		Channel: ch.form.Channel,

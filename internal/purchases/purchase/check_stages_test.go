@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/schedule"
 	"gongzhi/internal/purchases"
 	"gongzhi/rules"
 )
@@ -364,7 +365,7 @@ func TestAForecastAssumesThatEachStepSucceeds(t *testing.T) {
 		"change": nil,
 		"need":   nil,
 	} {
-		got, err := intake{}.Suppose(procedure.Supposing{
+		got, err := intake{}.Suppose(schedule.Supposing{
 			Stage:    stage,
 			Day:      day(t, "2026-10-12"),
 			Form:     encoded(t, f),

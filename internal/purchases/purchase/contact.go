@@ -5,6 +5,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/jsontree"
 	"gongzhi/rules/identity"
 )
 
@@ -68,7 +69,7 @@ type Booked struct {
 // business is over. So a correction of that alone reaches only the last notice or, before the result, the invitation
 // and what has followed it.
 func listUnaffectedNotices(p procedure.Progress) (ids []string) {
-	if !slices.Equal(procedure.NewPatch(p.Form, p.Corrected).Members(), []string{"contact"}) {
+	if !slices.Equal(jsontree.NewPatch(p.Form, p.Corrected).Members(), []string{"contact"}) {
 		return listNoticesOfEndedRounds(p)
 	}
 

@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/purchases"
 )
 
@@ -26,7 +27,7 @@ var waitNotes = map[string]string{
 
 // briefWithContractStatus is brief, with the last day for a challenge at the signing, and the warnings of the
 // ContractStatus at the stages that publish, accept and pay it.
-func (i intake) briefWithContractStatus(ctx context.Context, in procedure.Briefing) (procedure.Brief, error) {
+func (i intake) briefWithContractStatus(ctx context.Context, in hook.Briefing) (hook.Brief, error) {
 	b, err := brief(ctx, in)
 	if err != nil {
 		return b, err

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/jsontree"
 	"gongzhi/internal/purchases"
 	"gongzhi/rules"
 )
@@ -415,7 +416,7 @@ func listNoticesOfEndedRounds(p procedure.Progress) (ids []string) {
 	isTerm := func(field string) bool {
 		return slices.Contains(slices.Concat(termFields, serviceDays, openTerms), field)
 	}
-	if !slices.ContainsFunc(procedure.NewPatch(p.Form, p.Corrected).Members(), isTerm) {
+	if !slices.ContainsFunc(jsontree.NewPatch(p.Form, p.Corrected).Members(), isTerm) {
 		return nil
 	}
 	end := lastRoundEnd(p)

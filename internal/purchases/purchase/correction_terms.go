@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/jsontree"
 	"gongzhi/internal/purchases"
 	"gongzhi/internal/purchases/planning"
 )
@@ -45,7 +46,7 @@ func (i intake) lastDayToAmend(ctx context.Context, f Form, h procedure.History)
 // each confirmation.
 func (i intake) refuseLateTerms(ctx context.Context, _ string, p procedure.Progress) error {
 	isTerm := func(field string) bool { return slices.Contains(openTerms, field) }
-	if !isTakingOffers(p) || !slices.ContainsFunc(procedure.NewPatch(p.Form, p.Corrected).Members(), isTerm) {
+	if !isTakingOffers(p) || !slices.ContainsFunc(jsontree.NewPatch(p.Form, p.Corrected).Members(), isTerm) {
 		return nil
 	}
 

@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/schedule"
 )
 
 func day(t testing.TB, s string) calendar.Date {
@@ -26,7 +26,7 @@ func days(t testing.TB, pairs ...string) map[string]calendar.Date {
 }
 
 // read returns the day of a step of the plan.
-func read(t testing.TB, p procedure.DayPlan, key string) string {
+func read(t testing.TB, p schedule.DayPlan, key string) string {
 	t.Helper()
 	s, there := p.Step(key)
 	require.True(t, there, key)

@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/schedule"
 	"gongzhi/internal/purchases"
 	"gongzhi/internal/purchases/planning"
 	"gongzhi/rules"
@@ -16,19 +17,19 @@ import (
 // happened keep their actual days.
 
 // PlanDays returns the schedule of a purchase, counted from the day of its notice.
-func (intake) PlanDays(in procedure.Planning) (procedure.DayPlan, error) {
+func (intake) PlanDays(in schedule.Planning) (schedule.DayPlan, error) {
 	f, err := Parse(in.Form)
 	if err != nil {
-		return procedure.DayPlan{}, err
+		return schedule.DayPlan{}, err
 	}
 
 	pack, err := in.Filed.Load(PackID)
 	if err != nil {
-		return procedure.DayPlan{}, err
+		return schedule.DayPlan{}, err
 	}
 	s, err := Fold(in.Events)
 	if err != nil {
-		return procedure.DayPlan{}, err
+		return schedule.DayPlan{}, err
 	}
 
 	done := s.realDays(in.Done)
@@ -53,7 +54,7 @@ func (s State) awaitsSigning() bool {
 // instead of the form's. A restarted purchase ignores the days of its first round.
 func (f Form) buildSchedule(
 	cal *calendar.Calendar, pack rules.Pack, done map[string]calendar.Date, other, today calendar.Date,
-) (procedure.DayPlan, error) {
+) (schedule.DayPlan, error) {
 	d := planning.Draft{Channel: f.Channel, Start: f.Start, Today: today, Chosen: map[string]calendar.Date{}}
 	began, begun := done[Start]
 	switch {
@@ -89,7 +90,7 @@ func (f Form) buildSchedule(
 		p, err = f.renewalPlan(cal, done), nil
 	}
 	if f.Deposit == 0 {
-		p.Steps = slices.DeleteFunc(p.Steps, func(s procedure.DayStep) bool {
+		p.Steps = slices.DeleteFunc(p.Steps, func(s schedule.DayStep) bool {
 			return strings.HasPrefix(s.Key, "bond_")
 		})
 	}
@@ -119,7 +120,7 @@ func (f Form) buildSchedule(
 
 	p.Steps = append(f.trimSteps(p.Steps, done), f.renewalStep(pack)...)
 	for i, part := range f.Parts {
-		p.Steps = append(p.Steps, procedure.DayStep{
+		p.Steps = append(p.Steps, schedule.DayStep{
 			Key:   fmt.Sprintf("part-%d", i+1),
 			Title: fmt.Sprintf("第 %d 期服务期满", i+1),
 			Day:   part.Day,

@@ -11,6 +11,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/purchases"
 	"gongzhi/rules"
 )
@@ -195,7 +196,7 @@ func TestPurchasesLeaveContractsToTheLedger(t *testing.T) {
 // breaks the check.
 func TestIntake(t *testing.T) {
 	t.Parallel()
-	check := func(change func(*Form)) procedure.Check {
+	check := func(change func(*Form)) hook.Check {
 		f := homeCare(t)
 		f.From = day(t, "2026-12-31") // after the signing in the forecast
 		change(&f)

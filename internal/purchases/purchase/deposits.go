@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/rules"
 )
 
@@ -45,7 +46,7 @@ func (s *State) followDeposits(payload any) {
 
 // FindDebt returns the refund of the deposits that a purchase held when it ended. Those of a divided purchase
 // belong to its lots.
-func (i intake) FindDebt(ctx context.Context, end procedure.Interruption) (*procedure.Debt, error) {
+func (i intake) FindDebt(ctx context.Context, end hook.Interruption) (*hook.Debt, error) {
 	r, err := i.requireRecord(ctx, end.Case)
 	if err != nil {
 		return nil, err
@@ -65,7 +66,7 @@ func (i intake) FindDebt(ctx context.Context, end procedure.Interruption) (*proc
 		return nil, nil
 	}
 
-	return &procedure.Debt{
+	return &hook.Debt{
 		Title:       Losers.Title,
 		Note:        whose + "交纳的保证金，依法不予退还的除外",
 		Role:        Losers.Seat.Role,

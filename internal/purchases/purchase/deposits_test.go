@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/rules"
 )
 
@@ -30,7 +31,7 @@ func TestAnInterruptedPurchaseOwesTheDepositsThatItHolds(t *testing.T) {
 		"the winner has refused":       {c.declined.fail().pass(Losers, procedure.Submit), ""},
 	} {
 		t.Run(name, func(t *testing.T) {
-			debt, err := intakeOf(row.log).FindDebt(t.Context(), procedure.Interruption{Case: "CG-1"})
+			debt, err := intakeOf(row.log).FindDebt(t.Context(), hook.Interruption{Case: "CG-1"})
 			require.NoError(t, err)
 			require.Equal(t, row.whose != "", debt != nil)
 			if debt != nil {

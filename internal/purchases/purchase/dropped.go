@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/purchases"
 	"gongzhi/rules"
 	"gongzhi/rules/identity"
@@ -117,8 +118,8 @@ func (f Form) warnOfDropouts(s State) (found procedure.Findings) {
 }
 
 // briefOfDeposits states the grounds on which a deposit is forfeited, and who has met one on the record.
-func (f Form) briefOfDeposits(s State) procedure.Brief {
-	b := procedure.Brief{
+func (f Form) briefOfDeposits(s State) hook.Brief {
+	b := hook.Brief{
 		Note: "不予退还的情形：" + purchases.ForfeitGrounds + "（" + citeOtherways(f.Channel, "第二十条") +
 			"）。存在不予退还情形的，请在意见中写明。",
 	}

@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/purchases"
 	"gongzhi/rules"
 	"gongzhi/test/findingtest"
@@ -60,9 +61,9 @@ func TestTheAwardPassesOnOnlyWhileEnoughAreQualified(t *testing.T) {
 	}
 }
 
-func briefOf(l caseLog, stage string) procedure.Brief {
+func briefOf(l caseLog, stage string) hook.Brief {
 	l.t.Helper()
-	b, err := brief(l.t.Context(), procedure.Briefing{Stage: stage, Form: encoded(l.t, l.form), Events: l.events})
+	b, err := brief(l.t.Context(), hook.Briefing{Stage: stage, Form: encoded(l.t, l.form), Events: l.events})
 	require.NoError(l.t, err)
 	return b
 }

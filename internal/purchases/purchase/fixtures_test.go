@@ -11,6 +11,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/purchases"
 	"gongzhi/internal/slicex"
 	"gongzhi/rules"
@@ -247,7 +248,7 @@ func (l caseLog) withBook(book purchases.ContractBook) intake {
 }
 
 // checkAt checks a form at a stage of the case, as the street's clerk.
-func (l caseLog) checkAt(i intake, stage procedure.Stage, f Form) procedure.Check {
+func (l caseLog) checkAt(i intake, stage procedure.Stage, f Form) hook.Check {
 	l.t.Helper()
 	who := procedure.Filer{Actor: procedure.Actor{Unit: "XW-01"}, Case: l.number, Stage: stage.Name}
 	check, err := i.Check(l.t.Context(), f, who, day(l.t, l.today).Start().Add(11*time.Hour))

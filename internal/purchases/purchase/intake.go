@@ -8,6 +8,8 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
+	"gongzhi/internal/procedure/schedule"
 	"gongzhi/internal/purchases"
 	"gongzhi/rules"
 )
@@ -19,9 +21,9 @@ import (
 type intake struct{ purchases.Reads }
 
 // Intake returns the functions that validate, file and plan purchases, and that write their notices.
-func Intake(r purchases.Reads) procedure.Intake {
+func Intake(r purchases.Reads) hook.Intake {
 	i := intake{r}
-	return procedure.Intake{
+	return hook.Intake{
 		// These rules hold only at the stage where the value is entered, and are not checked again later. The market
 		// survey applies only to its own attempt to award the contract. The procurement agency's authorisation
 		// matters only for whoever acts. The workflow itself moves planned days to lawful ones.
@@ -30,12 +32,12 @@ func Intake(r purchases.Reads) procedure.Intake {
 			Codes:  []string{"purchase.start", "purchase.intent", "purchase.term_early", "purchase.agency"},
 		},
 		Check:          i.checkEncoded,
-		File:           procedure.FileParsed(Parse, i.File),
+		File:           hook.FileParsed(Parse, i.File),
 		RefusedAnswers: i.RefusedAnswers,
 		Recheck:        i.Recheck,
 		LockedFields:   i.LockedFields,
 		NameSubject:    i.NameSubject,
-		Announce:       procedure.AnnounceParsed(Facts.announce),
+		Announce:       hook.AnnounceParsed(Facts.announce),
 		MarkNotices:    markNotices,
 		WriteNotice:    i.WriteNotice,
 		ChildForm:      i.ChildForm,
@@ -44,7 +46,7 @@ func Intake(r purchases.Reads) procedure.Intake {
 		Suppose:        i.Suppose,
 		Corrections:    i.correctionRules(),
 		FindDebt:       i.FindDebt,
-		DraftNotice:    procedure.DraftParsed(Facts.draftNotice),
+		DraftNotice:    hook.DraftParsed(Facts.draftNotice),
 		Matter:         i.describeMatter,
 		ApprovalForm:   approvalFormFields,
 		Brief:          i.briefWithContractStatus,
@@ -56,8 +58,8 @@ func Intake(r purchases.Reads) procedure.Intake {
 // checkEncoded is Check for an encoded form, in which an omitted amount can be told from 0.
 func (i intake) checkEncoded(
 	ctx context.Context, raw []byte, who procedure.Filer, now time.Time,
-) (procedure.Check, error) {
-	check, err := procedure.CheckParsed(Parse, i.Check)(ctx, raw, who, now)
+) (hook.Check, error) {
+	check, err := hook.CheckParsed(Parse, i.Check)(ctx, raw, who, now)
 	if err == nil && who.Stage == Signature.Name {
 		check.Findings = append(check.Findings, requireAnnouncedAmounts(raw)...)
 	}
@@ -67,10 +69,10 @@ func (i intake) checkEncoded(
 // Check validates the form that a user (who) submits at a stage. For a new case it also returns a timetable, and may
 // recommend the simpler procedure for small purchases. It calls purchases.ClaimBuyer, which orders concurrent
 // requests of the same buyer.
-func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
+func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (hook.Check, error) {
 	c, err := i.loadContext(ctx, form, who, now)
 	if err != nil {
-		return procedure.Check{}, err
+		return hook.Check{}, err
 	}
 
 	_, c.IsRecheck = procedure.PastOf(ctx, who.Case)
@@ -81,9 +83,9 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 		return Check(form, who.Stage, c), nil
 	}
 
-	var reviews []procedure.PlanStep
+	var reviews []schedule.PlanStep
 	if reviews, c.ReviewedStart, err = i.scheduleReviews(ctx, form, c, who, now); err != nil {
-		return procedure.Check{}, err
+		return hook.Check{}, err
 	}
 	check := Check(form, who.Stage, c)
 	check.Findings = append(check.Findings, referToSmall(form, c)...)

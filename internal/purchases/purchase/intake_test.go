@@ -10,6 +10,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/schedule"
 	"gongzhi/internal/purchases"
 	"gongzhi/internal/purchases/planning"
 	"gongzhi/internal/slicex"
@@ -194,7 +195,7 @@ func TestTheTimetableWaitsThirtyDaysAfterTheIntention(t *testing.T) {
 	start := func(change func(*Form)) string {
 		l := filedAs(t, "", current(t).Form).typed(func(f *Form) { f.Start = day(t, "2026-08-10") }).typed(change)
 		plan := l.checkAt(intakeOf(), procedure.Stage{}, l.form).Plan
-		at := slices.IndexFunc(plan, func(s procedure.PlanStep) bool {
+		at := slices.IndexFunc(plan, func(s schedule.PlanStep) bool {
 			return s.Title == planning.TitlesOf(rules.Talks).Start
 		})
 		return plan[at].DueDay
@@ -208,8 +209,8 @@ func TestTheTimetableWaitsThirtyDaysAfterTheIntention(t *testing.T) {
 
 func TestThePlanFollowsTheRecord(t *testing.T) {
 	t.Parallel()
-	planOf := func(l caseLog, other string, done ...string) procedure.DayPlan {
-		in := procedure.Planning{
+	planOf := func(l caseLog, other string, done ...string) schedule.DayPlan {
+		in := schedule.Planning{
 			Calendar: calendar.Official(),
 			Form:     encoded(t, l.form),
 			Events:   l.events,
@@ -242,10 +243,10 @@ func TestThePlanFollowsTheRecord(t *testing.T) {
 	require.Equal(t, new(false), signing.Done, "a challenge has ended the task, and nothing is signed")
 
 	steps := planOf(c.invited.typed(divide), "", Start, "2026-09-24").Steps
-	require.True(t, slices.ContainsFunc(steps, func(s procedure.DayStep) bool {
+	require.True(t, slices.ContainsFunc(steps, func(s schedule.DayStep) bool {
 		return s.Title == "响应截止，磋商（09:30）（后续日程见各采购包）"
 	}))
-	require.False(t, slices.ContainsFunc(steps, func(s procedure.DayStep) bool { return s.Key == Reported }))
+	require.False(t, slices.ContainsFunc(steps, func(s schedule.DayStep) bool { return s.Key == Reported }))
 }
 
 func TestALetterBecomesAnInquiryOrAChallenge(t *testing.T) {

@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/schedule"
 	"gongzhi/rules"
 )
 
@@ -203,14 +204,14 @@ func (ch *checker) checkLot(n int, lot Lot) bool {
 
 // trimSteps drops a divided purchase's steps after offers close, and a lot's intention step unless done has it. It
 // modifies steps in place.
-func (f Form) trimSteps(steps []procedure.DayStep, done map[string]calendar.Date) []procedure.DayStep {
-	last := slices.IndexFunc(steps, func(s procedure.DayStep) bool { return s.Key == Open })
+func (f Form) trimSteps(steps []schedule.DayStep, done map[string]calendar.Date) []schedule.DayStep {
+	last := slices.IndexFunc(steps, func(s schedule.DayStep) bool { return s.Key == Open })
 	if len(f.Lots) > 0 && last >= 0 {
 		steps[last].Stage, steps[last].Title = "", steps[last].Title+"（后续日程见各采购包）"
 		return steps[:last+1]
 	}
 	_, published := done[Intent]
-	return slices.DeleteFunc(steps, func(s procedure.DayStep) bool {
+	return slices.DeleteFunc(steps, func(s schedule.DayStep) bool {
 		return f.IsLot() && s.Key == Intent && !published
 	})
 }

@@ -4,11 +4,12 @@ import (
 	"slices"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/purchases"
 )
 
-// markNotices implements procedure.Intake.MarkNotices.
-func markNotices(b *procedure.NoticeBoard) error {
+// markNotices implements hook.Intake.MarkNotices.
+func markNotices(b *hook.NoticeBoard) error {
 	b.ReplaceRepeated(NoticeNeed, NoticeIntent)
 	b.Amend(NoticeStart, "采购事项有更正", NoticeChange)
 	b.Amend(NoticeChange, "采购事项此后又有更正", NoticeChange)
@@ -30,7 +31,7 @@ func markNotices(b *procedure.NoticeBoard) error {
 	}
 	for i, p := range s.Publications {
 		if why := s.describeVoiding(p); why != "" {
-			b.Mark(p.Notice, procedure.Overtaking{State: procedure.NoticeVoid, Why: why, By: s.findSuccessor(i)})
+			b.Mark(p.Notice, hook.Overtaking{State: hook.NoticeVoid, Why: why, By: s.findSuccessor(i)})
 		}
 	}
 

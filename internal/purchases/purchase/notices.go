@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/blocks"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/purchases"
 	"gongzhi/internal/slicex"
 	"gongzhi/rules"
@@ -219,7 +220,7 @@ var noticeOfStage = map[string]string{
 }
 
 // announce returns the notice that an answer to a stage will publish, if any. It publishes nothing itself.
-func (f Facts) announce(stage string, answer procedure.Answer, _ procedure.NoticeInputs) []procedure.Posted {
+func (f Facts) announce(stage string, answer procedure.Answer, _ hook.NoticeInputs) []procedure.Posted {
 	what := noticeOfStage[stage]
 	if stage == stageAnnouncingTermination(f).Name {
 		what = NoticeTerminated

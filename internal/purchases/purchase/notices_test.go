@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/purchases"
 	"gongzhi/internal/slicex"
 	"gongzhi/rules"
@@ -121,7 +122,7 @@ func TestAnAnswerAnnouncesOnlyTheNoticeThatItPublishes(t *testing.T) {
 		{today, Termination, procedure.Publish, NoticeTerminated},
 		{Facts{Version: 1}, Termination, procedure.Submit, ""},
 	} {
-		all := row.facts.announce(row.stage.Name, row.answer, procedure.NoticeInputs{})
+		all := row.facts.announce(row.stage.Name, row.answer, hook.NoticeInputs{})
 		require.Equal(t, row.want != "", len(all) == 1, "%s %s", row.stage.Name, row.answer)
 		require.Equal(t, row.want, cmp.Or(slicex.Map(all, func(notice procedure.Posted) string {
 			return notice.What

@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/schedule"
 	"gongzhi/internal/purchases"
 	"gongzhi/rules"
 )
@@ -404,15 +405,15 @@ func (i intake) refuseRenewal(
 }
 
 // renewalPlan is the schedule of a renewal, which has no notice to count from.
-func (f Form) renewalPlan(cal *calendar.Calendar, done map[string]calendar.Date) procedure.DayPlan {
+func (f Form) renewalPlan(cal *calendar.Calendar, done map[string]calendar.Date) schedule.DayPlan {
 	signing := f.From.AddDays(-1)
 	if day, signed := done[Signed]; signed {
 		signing = cmp.Or(f.SignedOn, day)
 	}
-	return procedure.DayPlan{
+	return schedule.DayPlan{
 		Calendar: cal.Version(),
 		Findings: []procedure.Finding{},
-		Steps: []procedure.DayStep{
+		Steps: []schedule.DayStep{
 			{Key: Signed, Stage: Signed, Title: "签订续签合同", Day: signing, Basis: RenewalSignature(Signature).Basis},
 			{Key: WaitBegin, Title: "服务开始", Day: f.From, Basis: newBasis("合同约定", rules.Default)},
 		},
@@ -420,15 +421,15 @@ func (f Form) renewalPlan(cal *calendar.Calendar, done map[string]calendar.Date)
 }
 
 // renewalStep returns the step at which the renewal appraisal opens, if there will be one.
-func (f Form) renewalStep(pack rules.Pack) []procedure.DayStep {
+func (f Form) renewalStep(pack rules.Pack) []schedule.DayStep {
 	if !f.canRenew(pack) || len(f.Lots) > 0 || !f.TerminatedOn.IsZero() {
 		return nil
 	}
 	lead := pack.Figures["renewal_lead"]
-	return []procedure.DayStep{{
+	return []schedule.DayStep{{
 		Key:   WaitRenewal,
 		Title: "开始续签考核",
 		Day:   f.Until.AddDays(-int(lead.Value)),
-		Basis: procedure.BasisOf(lead.Source),
+		Basis: schedule.BasisOf(lead.Source),
 	}}
 }

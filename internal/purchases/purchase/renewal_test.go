@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/schedule"
 	"gongzhi/internal/purchases"
 	"gongzhi/internal/slicex"
 	"gongzhi/rules"
@@ -180,8 +181,8 @@ func TestThePlanOfARenewalCountsFromItsService(t *testing.T) {
 	r := current(t)
 	secondYear(r)
 
-	plan := func(done ...string) procedure.DayPlan {
-		p, err := intake{}.PlanDays(procedure.Planning{
+	plan := func(done ...string) schedule.DayPlan {
+		p, err := intake{}.PlanDays(schedule.Planning{
 			Calendar: r.c.Calendar,
 			Form:     encoded(t, r.Form),
 			Done:     days(t, done...),
@@ -191,7 +192,7 @@ func TestThePlanOfARenewalCountsFromItsService(t *testing.T) {
 		return p
 	}
 
-	steps := slicex.Map(plan().Steps, func(s procedure.DayStep) string { return s.Title + " " + s.Day.String() })
+	steps := slicex.Map(plan().Steps, func(s schedule.DayStep) string { return s.Title + " " + s.Day.String() })
 	require.Equal(t, []string{
 		"签订续签合同 2027-11-30", "服务开始 2027-12-01", "开始续签考核 2028-10-01", "第 1 期服务期满 2028-11-30",
 	}, steps)

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/purchases"
 	"gongzhi/internal/slicex"
 )
@@ -165,15 +166,15 @@ func (ch *checker) checkScoringAsReviewed() {
 }
 
 // briefOfReview returns the factors with their standards, and the conditions that may keep suppliers out.
-func (f Form) briefOfReview() procedure.Brief {
-	b := procedure.Brief{Findings: f.findBarriers()}
+func (f Form) briefOfReview() hook.Brief {
+	b := hook.Brief{Findings: f.findBarriers()}
 	if !isScored(f.Channel) || len(f.Criteria) == 0 {
 		return b
 	}
 
-	table := procedure.BriefTable{
+	table := hook.BriefTable{
 		Title: "评审办法",
-		Columns: []procedure.BriefColumn{
+		Columns: []hook.BriefColumn{
 			{Title: "评审因素", Main: true},
 			{Title: "分值", Numeric: true},
 			{Title: "评分标准"},

@@ -197,7 +197,7 @@ func servedPartOf(t procedure.Opened) int {
 }
 
 // Fold computes the state of a purchase from its events. The writer of a notice passes only some types of events
-// (procedure.Intake.WriteNotice): what follows from tasks, waits, clocks and the entries of stages is then missing.
+// (hook.Intake.WriteNotice): what follows from tasks, waits, clocks and the entries of stages is then missing.
 func Fold(events []procedure.Event) (State, error) {
 	s := State{Days: map[string]calendar.Date{}, Rounds: make([]Round, 1), Opinions: map[int][]purchases.Opinion{}}
 	err := s.History.Fold(events, s.apply)

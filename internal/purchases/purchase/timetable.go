@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/schedule"
 	"gongzhi/internal/purchases/planning"
 )
 
@@ -17,8 +18,8 @@ import (
 // which the notice can then be published.
 func (i intake) scheduleReviews(
 	ctx context.Context, f Form, c Context, who procedure.Filer, at time.Time,
-) ([]procedure.PlanStep, calendar.Date, error) {
-	t := procedure.Timetable{
+) ([]schedule.PlanStep, calendar.Date, error) {
+	t := schedule.Timetable{
 		Seats:       i,
 		Calendar:    c.Calendar,
 		Who:         who,
@@ -58,9 +59,9 @@ func (c Context) forecastStart(planned calendar.Date) calendar.Date {
 
 // forecast returns the days from the notice on that a filing is shown. It is empty while the form lacks the
 // method or the day, and for a tender that is finished.
-func (c Context) forecast(f Form) (procedure.DayPlan, error) {
+func (c Context) forecast(f Form) (schedule.DayPlan, error) {
 	if !planning.IsPlannable(f.Start) || f.Channel.Label() == "" || f.isFinished() {
-		return procedure.DayPlan{}, nil
+		return schedule.DayPlan{}, nil
 	}
 	return planning.MakePlan(c.Calendar, planning.Draft{
 		Channel: f.Channel,
@@ -70,14 +71,14 @@ func (c Context) forecast(f Form) (procedure.DayPlan, error) {
 }
 
 // scheduleTender returns the steps of the forecast. The main ones are the notice, the opening and the signing.
-func scheduleTender(f Form, c Context) (steps []procedure.PlanStep, err error) {
+func scheduleTender(f Form, c Context) (steps []schedule.PlanStep, err error) {
 	plan, err := c.forecast(f)
 	for _, s := range plan.Steps {
 		if s.Key == Intent {
 			continue
 		}
 		isMain := s.Key == Start || s.Key == Open || s.Key == Signed
-		steps = append(steps, procedure.PlanStep{
+		steps = append(steps, schedule.PlanStep{
 			Title:       s.Title,
 			DueDay:      s.Day.String(),
 			On:          true,

@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/schedule"
 	"gongzhi/internal/slicex"
 )
 
@@ -15,7 +16,7 @@ func TestTheFilingWarnsOfAServiceBeforeTheSigningInItsForecast(t *testing.T) {
 	l := filedAs(t, "", current(t).Form)
 	isEarly := func(f procedure.Finding) bool { return f.Code == "purchase.term_early" }
 	check := l.checkAt(intakeOf(), procedure.Stage{}, l.form)
-	signing := slicex.First(check.Plan, func(s procedure.PlanStep) bool { return s.Title == "签订合同" })
+	signing := slicex.First(check.Plan, func(s schedule.PlanStep) bool { return s.Title == "签订合同" })
 	warning := slicex.First(check.Findings, isEarly)
 	require.Equal(t, procedure.Warn, warning.Level)
 	require.Contains(t, warning.Message, day(t, signing.DueDay).Long())
@@ -27,7 +28,7 @@ func TestTheFilingWarnsOfAServiceBeforeTheSigningInItsForecast(t *testing.T) {
 func TestTheForecastHasThreeMainDays(t *testing.T) {
 	t.Parallel()
 	l := filedAs(t, "", current(t).Form)
-	main := slicex.Filter(l.checkAt(intakeOf(), procedure.Stage{}, l.form).Plan, func(s procedure.PlanStep) bool {
+	main := slicex.Filter(l.checkAt(intakeOf(), procedure.Stage{}, l.form).Plan, func(s schedule.PlanStep) bool {
 		return s.Main
 	})
 	require.Len(t, main, 3)

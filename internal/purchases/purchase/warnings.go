@@ -2,6 +2,7 @@ package purchase
 
 import (
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/rules"
 )
 
@@ -9,12 +10,12 @@ import (
 const codeSmallCode = "purchase.small_code"
 
 // NoticeWarnings hides the warnings about an incomplete notice from the reviewers, because they cannot complete it.
-func NoticeWarnings() procedure.WarnedStages {
-	return procedure.WarnedStages{"purchase.notice_incomplete": nil, "purchase.scoring_default": nil}
+func NoticeWarnings() hook.WarnedStages {
+	return hook.WarnedStages{"purchase.notice_incomplete": nil, "purchase.scoring_default": nil}
 }
 
-// warnedStages returns the stages of a purchase that can act on each of its warnings: see procedure.Intake.WarnsOnly.
-func warnedStages() procedure.WarnedStages {
+// warnedStages returns the stages of a purchase that can act on each of its warnings: see hook.Intake.WarnsOnly.
+func warnedStages() hook.WarnedStages {
 	warned := NoticeWarnings()
 	reviews := []procedure.Stage{Need, Funding, Counsel, Review, General, Focused, RenewalFunding}
 	warned.Limit(reviews, rules.CodePurchaseSplit, rules.CodePurchaseChannel, "purchase.reserve_excludes",

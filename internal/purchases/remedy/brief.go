@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/purchases"
 	"gongzhi/internal/purchases/purchase"
 )
@@ -21,7 +22,7 @@ var (
 // brief leads from a task to the purchase that its letter is about, and says why a challenge (质疑) is dismissed. For
 // a complaint (投诉) it shows the challenge that came before: what was challenged, the buyer's answer, and whether the
 // complaint is in time.
-func (i intake) brief(ctx context.Context, in procedure.Briefing) (b procedure.Brief, err error) {
+func (i intake) brief(ctx context.Context, in hook.Briefing) (b hook.Brief, err error) {
 	f, err := Parse(in.Form)
 	if err != nil || in.Stage == "" {
 		return b, err

@@ -8,6 +8,8 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
+	"gongzhi/internal/procedure/schedule"
 	"gongzhi/internal/purchases"
 	"gongzhi/internal/purchases/purchase"
 	"gongzhi/internal/slicex"
@@ -24,22 +26,22 @@ type intake struct {
 }
 
 // InquiryIntake returns the functions that validate and file inquiries (询问).
-func InquiryIntake(r purchases.Reads) procedure.Intake { return intake{r, Inquiries}.asIntake() }
+func InquiryIntake(r purchases.Reads) hook.Intake { return intake{r, Inquiries}.asIntake() }
 
 // ChallengeIntake returns the functions that validate and file challenges (质疑).
-func ChallengeIntake(r purchases.Reads) procedure.Intake { return intake{r, Challenges}.asIntake() }
+func ChallengeIntake(r purchases.Reads) hook.Intake { return intake{r, Challenges}.asIntake() }
 
 // ComplaintIntake returns the functions that validate and file complaints (投诉).
-func ComplaintIntake(r purchases.Reads) procedure.Intake { return intake{r, Complaints}.asIntake() }
+func ComplaintIntake(r purchases.Reads) hook.Intake { return intake{r, Complaints}.asIntake() }
 
-func (i intake) asIntake() procedure.Intake {
-	return procedure.Intake{
+func (i intake) asIntake() hook.Intake {
+	return hook.Intake{
 		Check:          i.checkEncoded,
-		File:           procedure.FileParsed(Parse, i.File),
+		File:           hook.FileParsed(Parse, i.File),
 		RefusedAnswers: i.RefusedAnswers,
 		NameSubject:    i.NameSubject,
-		Announce:       procedure.AnnounceParsed(Facts.announce),
-		MarkNotices:    procedure.KeepAllNotices,
+		Announce:       hook.AnnounceParsed(Facts.announce),
+		MarkNotices:    hook.KeepAllNotices,
 		Corrections:    correctionRules(i.definition().Kind),
 		Matter:         describeMatter,
 		Brief:          i.brief,
@@ -51,24 +53,24 @@ func (i intake) asIntake() procedure.Intake {
 // checkEncoded is Check for an encoded form. Only a stored one may have fields that the schema lacks.
 func (i intake) checkEncoded(
 	ctx context.Context, raw []byte, who procedure.Filer, now time.Time,
-) (procedure.Check, error) {
+) (hook.Check, error) {
 	parse := procedure.Decode[Form]
 	if who.Case != "" || procedure.IsPast(ctx) {
 		parse = Parse
 	}
-	return procedure.CheckParsed(parse, i.Check)(ctx, raw, who, now)
+	return hook.CheckParsed(parse, i.Check)(ctx, raw, who, now)
 }
 
 // Check validates a letter against its purchase, and lists the deadlines from its receipt. It may suggest a
 // missing purchase number.
-func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
+func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (hook.Check, error) {
 	ch := checker{form: form, today: calendar.DateOf(now)}
 	ch.checkLetterFields()
 	if err := i.checkAgainstPurchase(ctx, &ch, who); err != nil {
-		return procedure.Check{}, err
+		return hook.Check{}, err
 	}
 
-	check := procedure.Check{Findings: ch.Findings}
+	check := hook.Check{Findings: ch.Findings}
 	if form.Purchase == "" {
 		var err error
 		if check.Proposed, err = i.proposeOnlyPurchase(ctx, who); err != nil {
@@ -80,7 +82,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	if err != nil {
 		return check, err
 	}
-	t := procedure.Timetable{Seats: i, Calendar: cal, Who: who, Figures: pack.Values(), Sources: pack.Local}
+	t := schedule.Timetable{Seats: i, Calendar: cal, Who: who, Figures: pack.Values(), Sources: pack.Local}
 	from := now
 	received := form.Received
 	if !received.IsZero() && !received.Before(ch.today.AddMonths(-maxLetterAge)) && !received.After(ch.today) {

@@ -5,6 +5,7 @@ import (
 
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/blocks"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/purchases"
 	"gongzhi/internal/purchases/purchase"
 )
@@ -34,7 +35,7 @@ func (f Facts) Notice(a procedure.Answer) procedure.Posted {
 }
 
 // announce returns the notice of the decision if the answer decides a complaint, and otherwise nil.
-func (f Facts) announce(stage string, answer procedure.Answer, _ procedure.NoticeInputs) []procedure.Posted {
+func (f Facts) announce(stage string, answer procedure.Answer, _ hook.NoticeInputs) []procedure.Posted {
 	if stage != Decision.Name || decisionTexts[answer] == "" {
 		return nil
 	}

@@ -12,6 +12,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/purchases"
 	"gongzhi/internal/purchases/purchase"
 	"gongzhi/rules"
@@ -160,7 +161,7 @@ func TestLetters(t *testing.T) {
 	}
 
 	for name, test := range map[string]struct {
-		judge func(purchases.Reads) procedure.Intake
+		judge func(purchases.Reads) hook.Intake
 		world world
 		unit  string
 		form  Form
@@ -467,7 +468,7 @@ func TestRegistration(t *testing.T) {
 	}
 }
 
-func findingCodes(t *testing.T, in procedure.Intake, unit string, f Form) (codes []string) {
+func findingCodes(t *testing.T, in hook.Intake, unit string, f Form) (codes []string) {
 	t.Helper()
 	raw, err := json.Marshal(f)
 	require.NoError(t, err)
@@ -703,7 +704,7 @@ func TestAComplaintShowsItsChallengeWithTheAnswerAndTheLastDay(t *testing.T) {
 	for received, want := range map[string]string{"2026-12-02": "remedy.in_time", "2026-12-03": "remedy.late"} {
 		form, err := json.Marshal(Form{Purchase: "XW-CG-1", Challenge: "XW-ZY-1", Received: day(t, received)})
 		require.NoError(t, err)
-		b, err := ComplaintIntake(w).Brief(t.Context(), procedure.Briefing{Stage: "review", Form: form})
+		b, err := ComplaintIntake(w).Brief(t.Context(), hook.Briefing{Stage: "review", Form: form})
 		require.NoError(t, err)
 		require.Equal(t, "此前的质疑：2026年11月2日（周一）收到", b.Headline)
 		require.Contains(t, b.Note, "2026年11月5日（周四）答复：质疑不成立。")
@@ -713,9 +714,9 @@ func TestAComplaintShowsItsChallengeWithTheAnswerAndTheLastDay(t *testing.T) {
 
 func TestALetterLeadsToItsPurchase(t *testing.T) {
 	form := []byte(`{"purchase": "XW-CG-1"}`)
-	b, err := intake{world{t: t}, Challenges}.brief(t.Context(), procedure.Briefing{Stage: Answer.Name, Form: form})
+	b, err := intake{world{t: t}, Challenges}.brief(t.Context(), hook.Briefing{Stage: Answer.Name, Form: form})
 	require.NoError(t, err)
-	require.Equal(t, []procedure.BriefLink{{Label: "查看采购 XW-CG-1", Link: "/cases/XW-CG-1"}}, b.Links)
+	require.Equal(t, []hook.BriefLink{{Label: "查看采购 XW-CG-1", Link: "/cases/XW-CG-1"}}, b.Links)
 }
 
 func (world) ContractBook(context.Context, string) (*purchases.ContractBook, error) {

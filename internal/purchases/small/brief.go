@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 )
 
 // The lists of fields that the tasks of several stages show: see procedure.Stage.Shows.
@@ -20,7 +20,7 @@ var (
 
 // brief returns the summary for the tasks that approve a small purchase. It shows each line of the form's computed
 // Assessment, which says what an approver should notice.
-func brief(_ context.Context, in procedure.Briefing) (b procedure.Brief, err error) {
+func brief(_ context.Context, in hook.Briefing) (b hook.Brief, err error) {
 	if !slices.Contains([]string{Review.Name, Approval.Name, Meeting.Name}, in.Stage) {
 		return b, nil
 	}

@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/purchases"
 	"gongzhi/internal/purchases/purchase"
 	"gongzhi/rules"
@@ -61,7 +62,7 @@ var stageChecks = map[string]struct {
 }
 
 // Check validates a form at a stage; the empty stage is the filing.
-func Check(f Form, stage string, c Context) (result procedure.Check) {
+func Check(f Form, stage string, c Context) (result hook.Check) {
 	ch := checker{Context: c, form: f, derived: map[string]any{}}
 	at := stageChecks[stage]
 	if at.check != nil {
@@ -82,7 +83,7 @@ func Check(f Form, stage string, c Context) (result procedure.Check) {
 }
 
 // postponeTerm proposes a term of the approved length that begins no earlier than the signing.
-func (ch *checker) postponeTerm(result *procedure.Check) {
+func (ch *checker) postponeTerm(result *hook.Check) {
 	approved := ch.Stored
 	from := calendar.Later(approved.From, cmp.Or(ch.form.SignedOn, ch.Today))
 

@@ -7,7 +7,7 @@ import (
 	"unicode"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/finance"
 	"gongzhi/internal/purchases"
 	"gongzhi/internal/purchases/purchase"
 	"gongzhi/rules"
@@ -233,7 +233,7 @@ func shortenAccount(account string) string {
 // invoice by somebody who has filed or accepted the purchase.
 func (ch *checker) doubtPayee() {
 	f := ch.form
-	if ch.IsBuyer && len(procedure.ParseInvoices(f.Invoice, "")) == 0 {
+	if ch.IsBuyer && len(finance.ParseInvoices(f.Invoice, "")) == 0 {
 		ch.Doubt("small.own_payment", "invoice", "付款人同时是申请人或验收人，且未填写发票号码")
 	}
 	if last := ch.findLastAccount(); last != "" && !identity.SameReference(last, shortenAccount(f.Account)) {

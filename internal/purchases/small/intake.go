@@ -8,6 +8,8 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
+	"gongzhi/internal/procedure/schedule"
 	"gongzhi/internal/purchases"
 	"gongzhi/internal/purchases/purchase"
 	"gongzhi/rules"
@@ -20,11 +22,11 @@ import (
 type intake struct{ purchases.Reads }
 
 // Intake returns the functions that validate and file small purchases, and that write their notices.
-func Intake(r purchases.Reads) procedure.Intake {
+func Intake(r purchases.Reads) hook.Intake {
 	i := intake{r}
-	return procedure.Intake{
-		Check:          procedure.CheckParsed(Parse, i.Check),
-		File:           procedure.FileParsed(Parse, i.File),
+	return hook.Intake{
+		Check:          hook.CheckParsed(Parse, i.Check),
+		File:           hook.FileParsed(Parse, i.File),
 		RefusedAnswers: i.RefusedAnswers,
 		Recheck:        i.Recheck,
 		Announce:       i.Announce,
@@ -32,7 +34,7 @@ func Intake(r purchases.Reads) procedure.Intake {
 		WriteNotice:    i.WriteNotice,
 		Suppose:        i.Suppose,
 		Corrections:    i.correctionRules(),
-		DraftNotice:    procedure.DraftParsed(Facts.draftNotice),
+		DraftNotice:    hook.DraftParsed(Facts.draftNotice),
 		Matter:         i.describeMatter,
 		Brief:          brief,
 	}
@@ -106,10 +108,10 @@ func (i intake) loadContext(ctx context.Context, f Form, who procedure.Filer, no
 
 // Check validates a form at the filer's stage, adds a new filing's timetable, and optimistically locks the
 // unit's purchases.
-func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
+func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (hook.Check, error) {
 	c, err := i.loadContext(ctx, form, who, now)
 	if err != nil {
-		return procedure.Check{}, err
+		return hook.Check{}, err
 	}
 	check := Check(form, who.Stage, c)
 	if who.Stage == "" {
@@ -122,7 +124,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 // over-limit total.
 func (i intake) buildTimetable(
 	ctx context.Context, f Form, c Context, who procedure.Filer, now time.Time,
-) ([]procedure.PlanStep, error) {
+) ([]schedule.PlanStep, error) {
 	total, wrong := c.totalOf(f, f.Amount)
 	if wrong != nil || total.overLimit { // the findings say so
 		return nil, nil
@@ -132,7 +134,7 @@ func (i intake) buildTimetable(
 	if err != nil {
 		return nil, err
 	}
-	t := procedure.Timetable{Seats: i, Calendar: cal, Who: who, Figures: c.Pack.Values(), Sources: c.Pack.Local}
+	t := schedule.Timetable{Seats: i, Calendar: cal, Who: who, Figures: c.Pack.Values(), Sources: c.Pack.Local}
 	t.Differences = versions.Of(f.Version)
 	at := now
 	for _, s := range total.tier.Approvals() {
@@ -200,11 +202,11 @@ func (i intake) File(
 }
 
 // Suppose returns what a forecast assumes at a stage: that the acceptance passes without an overrun.
-func (intake) Suppose(s procedure.Supposing) (procedure.Supposed, error) {
+func (intake) Suppose(s schedule.Supposing) (schedule.Supposed, error) {
 	if s.Stage != Acceptance.Name {
-		return procedure.Supposed{}, nil
+		return schedule.Supposed{}, nil
 	}
-	return procedure.Supposed{
+	return schedule.Supposed{
 		Facts: map[string]any{"accepted_on": s.Day, "overrun": false},
 		Text:  "验收合格，实际金额不超过批准金额",
 	}, nil

@@ -3,6 +3,7 @@ package small
 import (
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/purchases"
 	"gongzhi/internal/purchases/purchase"
 	"gongzhi/internal/slicex"
@@ -21,9 +22,9 @@ func (intake) NoticeDuties(
 	return duties, err
 }
 
-// markNotices implements procedure.Intake.MarkNotices. The notice of an approval is void once the application is
+// markNotices implements hook.Intake.MarkNotices. The notice of an approval is void once the application is
 // revised or the purchase ends early.
-func markNotices(b *procedure.NoticeBoard) error {
+func markNotices(b *hook.NoticeBoard) error {
 	b.Replace(NoticeOverrun, "实际金额有变", NoticeOverrun)
 	b.Amend(NoticeChoice, "实际金额有变", NoticeOverrun)
 	b.EndsWith(purchase.NoticeVoid)
@@ -37,8 +38,8 @@ func markNotices(b *procedure.NoticeBoard) error {
 	for _, n := range b.Find(NoticeChoice, NoticeOverrun) {
 		isRevision := func(e procedure.StageEntry) bool { return e.Stage == Revision.Name && e.Seq > n.Seq }
 		if revision, isRevised := slicex.Find(s.Entries, isRevision); isRevised {
-			b.Mark(n.Notice, procedure.Overtaking{
-				State: procedure.NoticeVoid,
+			b.Mark(n.Notice, hook.Overtaking{
+				State: hook.NoticeVoid,
 				Why:   "情况有变，已于" + calendar.DateOf(revision.At).Long() + "退回修改、重新报批",
 				By:    b.Latest(n, NoticeChoice, purchase.NoticeVoid),
 			})

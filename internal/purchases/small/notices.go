@@ -9,6 +9,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/blocks"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/purchases"
 	"gongzhi/internal/purchases/purchase"
 	"gongzhi/rules"
@@ -118,7 +119,7 @@ func endReason(s State) string {
 // Announce returns the display notice if the answer is the last approval in a tier that requires a display,
 // and otherwise nil.
 func (intake) Announce(
-	facts []byte, stage string, answer procedure.Answer, on procedure.NoticeInputs,
+	facts []byte, stage string, answer procedure.Answer, on hook.NoticeInputs,
 ) ([]procedure.Posted, error) {
 	var f Facts
 	if err := json.Unmarshal(facts, &f); err != nil || answer != procedure.Agree || !f.Tier.Display {

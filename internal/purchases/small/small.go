@@ -8,6 +8,7 @@ import (
 	_ "embed"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/finance"
 	"gongzhi/internal/purchases"
 	"gongzhi/internal/purchases/purchase"
 	"gongzhi/rules"
@@ -455,7 +456,7 @@ func declareToday() procedure.Procedure {
 		FieldRules: procedure.FieldRules{
 			Computed: []string{"assessment", "variance", "pay_by", "pay_step"},
 			Amounts:  []string{"amount", "final"},
-			Invoices: []procedure.InvoiceField{{Number: "invoice"}},
+			Invoices: []finance.InvoiceField{{Number: "invoice"}},
 			Payees:   []string{"supplier"},
 		},
 		Schema:        schema,

@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/worklist"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
 	"gongzhi/internal/store/visibility"
@@ -315,7 +316,7 @@ func foldNoticePosted(f *Fold, e procedure.Event, p procedure.Posted) error {
 func foldListPublished(f *Fold, e procedure.Event, p procedure.Published) error {
 	changes := numberAddedItems(p.Version, p.Changes)
 	if e.Actor.IsSystem() && len(e.Fields) > 0 { // added by completeListEntry
-		w, err := db.Decode[procedure.Work](string(e.Fields))
+		w, err := db.Decode[worklist.Work](string(e.Fields))
 		if err != nil {
 			return err
 		}

@@ -19,6 +19,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/store"
 	"gongzhi/internal/store/stores"
 )
@@ -58,7 +59,7 @@ var empty Template
 type Option func(*store.Options)
 
 // WithIntakes gives a store the intakes that supply the texts of their cases.
-func WithIntakes(intakes map[procedure.Kind]procedure.Intake) Option {
+func WithIntakes(intakes map[procedure.Kind]hook.Intake) Option {
 	return func(o *store.Options) { o.Intakes = intakes }
 }
 

@@ -12,6 +12,7 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/claims"
 	"gongzhi/internal/purchases"
 	"gongzhi/internal/purchases/contracts"
 	"gongzhi/internal/record"
@@ -74,7 +75,7 @@ func (s *Service) FollowCase(ctx context.Context, c record.Case) error {
 
 // followSigning runs registerSigned under the buyer's lock.
 func (s *Service) followSigning(ctx context.Context, c record.Case) error {
-	_, err := procedure.WithClaims(ctx, s.Cases.Reader, func(ctx context.Context) (struct{}, error) {
+	_, err := claims.WithClaims(ctx, s.Cases.Reader, func(ctx context.Context) (struct{}, error) {
 		return struct{}{}, s.registerSigned(ctx, c)
 	})
 	return s.logRefusal(ctx, c, err)

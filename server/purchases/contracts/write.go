@@ -173,7 +173,7 @@ func (s *Service) streetOfTerms(
 func (s *Service) registerContract(
 	ctx context.Context, in *rest.Body[contracts.Terms],
 ) (*rest.Reply[ContractView], error) {
-	return procedure.WithClaims(ctx, s.Cases.Reader, func(ctx context.Context) (*rest.Reply[ContractView], error) {
+	return claims.WithClaims(ctx, s.Cases.Reader, func(ctx context.Context) (*rest.Reply[ContractView], error) {
 		return s.attemptRegistration(ctx, in)
 	})
 }
@@ -231,7 +231,7 @@ func (s *Service) attemptRegistration(
 }
 
 // openBook checks the terms in entry against their case or the purchase limits, creates the book id, and notifies any
-// reviewers. Call it within procedure.WithClaims.
+// reviewers. Call it within claims.WithClaims.
 func (s *Service) openBook(ctx context.Context, id string, by procedure.Actor, entry contracts.Entry) error {
 	terms := entry.Agreed
 	limits, err := s.loadLimits(ctx, terms.Unit, terms.Case)
@@ -321,7 +321,7 @@ func (s *Service) writeEntry(
 	if err != nil {
 		return nil, err
 	}
-	return procedure.WithClaims(ctx, s.Cases.Reader, func(ctx context.Context) (*rest.Reply[ContractView], error) {
+	return claims.WithClaims(ctx, s.Cases.Reader, func(ctx context.Context) (*rest.Reply[ContractView], error) {
 		if err := purchases.ClaimPurchases(ctx, h.Book.Unit); err != nil {
 			return nil, err
 		}

@@ -13,7 +13,7 @@ const openingStage = "open"
 
 // CompleteBrief adds the online offers to the brief of the opening: each bidder's statement, and links to its files.
 // It adds nothing while they are sealed, or for a user who may not read them.
-func (s *Service) CompleteBrief(ctx context.Context, kase record.Case, stage string, b *procedure.Brief) error {
+func (s *Service) CompleteBrief(ctx context.Context, kase record.Case, stage string, b *hook.Brief) error {
 	if stage != openingStage {
 		return nil
 	}
@@ -29,10 +29,10 @@ func (s *Service) CompleteBrief(ctx context.Context, kase record.Case, stage str
 	}
 
 	b.Headline = fmt.Sprintf("网上递交的响应文件：%d 份", len(opened.Offers))
-	statements := procedure.BriefTable{
+	statements := hook.BriefTable{
 		Title:   "各供应商的说明",
 		Folded:  true,
-		Columns: []procedure.BriefColumn{{Title: "供应商", Main: true}, {Title: "说明"}},
+		Columns: []hook.BriefColumn{{Title: "供应商", Main: true}, {Title: "说明"}},
 	}
 
 	for i, o := range opened.Offers {

@@ -11,6 +11,7 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/purchases"
 	"gongzhi/internal/purchases/bidding"
 	"gongzhi/internal/record"
@@ -24,7 +25,7 @@ import (
 type letterFiling struct {
 	kind   procedure.Kind
 	form   json.RawMessage
-	intake procedure.Intake
+	intake hook.Intake
 	who    procedure.Filer
 }
 

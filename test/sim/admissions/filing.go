@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/sampleform"
 	"gongzhi/test/sim"
 )
@@ -15,7 +16,7 @@ import (
 // value removes a field. Some invalid forms are filed too: that must be refused as well.
 func probeFiling(
 	by *sim.Actor, kind procedure.Kind, form sim.Object, valid bool, what string, change sim.Object,
-) (check procedure.Check) {
+) (check hook.Check) {
 	w := by.W
 	form = maps.Clone(form)
 	maps.Copy(form, change)
@@ -127,7 +128,7 @@ func probeAdmissionLimits(by *sim.Actor, form sim.Object) {
 func probeAdmissionDates(by *sim.Actor, form sim.Object) {
 	w := by.W
 	today := w.Today()
-	probe := func(valid bool, what string, start, end calendar.Date, declaration string) procedure.Check {
+	probe := func(valid bool, what string, start, end calendar.Date, declaration string) hook.Check {
 		change := sim.Object{"start": start.String(), "end": end.String()}
 		if declaration != "" {
 			change["urgent"] = true
@@ -184,7 +185,7 @@ func probeAdmissionDates(by *sim.Actor, form sim.Object) {
 func probeCorrectedStart(c *sim.Case, t *sim.Turn, first calendar.Date) {
 	form := maps.Clone(t.Form)
 	form["start"] = first.AddDays(-1).String()
-	var check procedure.Check
+	var check hook.Check
 	r := t.By.Post("/tasks/"+t.Task.ID+"/check", sim.Object{"form": form})
 	if r.OK() {
 		r.Into(&check)
@@ -199,7 +200,7 @@ func probeUnheardCommunity(c *sim.Case, t *sim.Turn) {
 	for _, other := range c.W.InUse(admissionUnheard(c)) {
 		form := maps.Clone(t.Form)
 		form["communities"] = []string{other}
-		var check procedure.Check
+		var check hook.Check
 		if r := t.By.Post("/tasks/"+t.Task.ID+"/check", sim.Object{"form": form}); r.OK() {
 			r.Into(&check)
 		}
@@ -209,7 +210,7 @@ func probeUnheardCommunity(c *sim.Case, t *sim.Turn) {
 	}
 }
 
-func hasWarning(check procedure.Check, code string) bool {
+func hasWarning(check hook.Check, code string) bool {
 	return slices.ContainsFunc(check.Findings, func(f procedure.Finding) bool {
 		return f.Code == code && f.Level == procedure.Warn
 	})

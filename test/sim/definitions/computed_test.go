@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/rules/identity"
 	"gongzhi/test/sim"
 )
@@ -90,9 +91,9 @@ func TestASecondApplicationOfOnePersonIsCountedUntilTheFirstIsWithdrawn(t *testi
 		first := file(card, "重病", 0)
 		other := file(card, "火灾", 0)
 		second := file(strings.ToLower(card), "重病", 1)
-		var alike []procedure.AlikeCase
+		var alike []hook.AlikeCase
 		director.Get("/cases/" + second.Number + "/alike").Into(&alike)
-		require.Equal(t, []procedure.AlikeCase{{Number: first.Number, State: procedure.Running, Visible: true}}, alike)
+		require.Equal(t, []hook.AlikeCase{{Number: first.Number, State: procedure.Running, Visible: true}}, alike)
 		var layout struct{ UI struct{ Later []string } }
 		director.Get("/procedures/" + string(v.Kind)).Into(&layout)
 		require.ElementsMatch(t, []string{"months", "grant"}, layout.UI.Later,

@@ -8,6 +8,7 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/test/sim"
 )
 
@@ -43,7 +44,7 @@ func (d *definitionCase) fileLinked(t *sim.Turn) {
 		}
 	}
 
-	var check procedure.Check
+	var check hook.Check
 	if r := t.By.Post("/tasks/"+t.Task.ID+"/check", sim.Object{"form": sim.Object{}}); r.OK() {
 		r.Into(&check)
 	}

@@ -7,14 +7,15 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/slicex"
 	"gongzhi/server/elections"
 	"gongzhi/test/sim"
 )
 
 // briefRows returns the rows of a table, each with its cells joined by spaces.
-func briefRows(table procedure.BriefTable) []string {
-	return slicex.Map(table.Rows, func(row procedure.BriefRow) string { return strings.Join(row.Cells, " ") })
+func briefRows(table hook.BriefTable) []string {
+	return slicex.Map(table.Rows, func(row hook.BriefRow) string { return strings.Join(row.Cells, " ") })
 }
 
 func TestTypistsWitnessAndStreetAreEachShownTheirPartOfACount(t *testing.T) {
@@ -47,7 +48,7 @@ func TestTypistsWitnessAndStreetAreEachShownTheirPartOfACount(t *testing.T) {
 		require.ElementsMatch(t, []string{
 			"主任 主甲 600", "副主任 副甲 600", "委员 委甲 700", "委员 委乙 650", "委员 委戊 600",
 		}, briefRows(b.Tables[0]))
-		require.Equal(t, &procedure.BriefBar{Value: 600, Need: 426, Total: 850}, b.Tables[0].Rows[0].Bar)
+		require.Equal(t, &hook.BriefBar{Value: 600, Need: 426, Total: 850}, b.Tables[0].Rows[0].Bar)
 		require.Contains(t, b.Tables[1].Title, "最高 200 票")
 		require.True(t, b.Tables[1].Folded)
 		require.Subset(t, FindingTexts(b.Findings), []string{

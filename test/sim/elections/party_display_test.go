@@ -9,6 +9,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/slicex"
 	"gongzhi/test/sim"
 )
@@ -81,7 +82,7 @@ func TestParty_TheReplyOffersOnlyDepartmentsThatCanVet(t *testing.T) {
 		sim.DismissAll(w, departments[0], procedure.AdmissionMember)
 		form := sim.Object{"departments": departments[:2]}
 
-		var check procedure.Check
+		var check hook.Check
 		r := p.Street.Post("/tasks/"+sim.OpenTask(p.Case, "reply").ID+"/check", sim.Object{"form": form}).Must()
 		require.NoError(t, json.Unmarshal(r.Body, &check))
 		require.ElementsMatch(t, departments[1:], check.Offered["departments"])

@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/internal/cases"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/test/sim"
 )
 
@@ -221,7 +222,7 @@ func (e *electionRun) checkReviewShowsRemovals(t *sim.Turn) {
 
 	var shown []string
 	for _, table := range page.Tasks[at].Brief.Tables {
-		if slices.ContainsFunc(table.Columns, func(c procedure.BriefColumn) bool { return c.Title == "原因" }) {
+		if slices.ContainsFunc(table.Columns, func(c hook.BriefColumn) bool { return c.Title == "原因" }) {
 			shown = append(shown, fmt.Sprint(table.Rows))
 		}
 	}

@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/internal/cases"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/slicex"
 	"gongzhi/server/elections"
 	"gongzhi/test/sim"
@@ -101,7 +102,7 @@ func TestRemovals_AStruckVoterIsNamedAndCanObjectUntilThePoll(t *testing.T) {
 		require.NotContains(t, string(restore(roll.Struck[0].Key).Must().Body), "warnings")
 		e.W.Observe()
 		sim.RequireWords(t, e.LastNotice("更正公告"), "更正后共 10 人", "恢复 1 人", "本次以前已更正 1 次")
-		require.Equal(t, procedure.NoticeAmended, slicex.First(e.W.ReadPage(e.Number).Notices,
+		require.Equal(t, hook.NoticeAmended, slicex.First(e.W.ReadPage(e.Number).Notices,
 			func(n cases.NoticeView) bool { return n.What == "corrected" }).State)
 		e.Refused(restore(roll.Struck[0].Key), "electorate.none", "已恢复")
 		require.Contains(t, string(e.Organiser.Get(path("/voters?text=李明")).Body), `"no":"00001"`)

@@ -13,6 +13,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/sampleform"
 	"gongzhi/server/elections"
 	"gongzhi/test/sim"
@@ -105,7 +106,7 @@ func (e *ScriptedElection) Refused(r *sim.Response, code, says string) {
 // WarnsOfDay expects that the street may answer a stage with an election day, and is warned with a code and some words.
 func (e *ScriptedElection) WarnsOfDay(stage, day, code, says string) {
 	e.T.Helper()
-	var check procedure.Check
+	var check hook.Check
 	form := sim.WholeForm(e.Case, sim.Object{"day": day})
 	e.Street.Post("/tasks/"+e.OpenTask(stage).ID+"/check", sim.Object{"form": form}).Into(&check)
 	require.True(e.T, check.OK, "%v", check.Findings)

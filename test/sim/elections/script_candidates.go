@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/server/elections"
 	"gongzhi/test/sim"
 )
@@ -86,7 +87,7 @@ func (e *ScriptedElection) Send(by *sim.Actor, stage string, answer procedure.An
 // Checked returns what the page is told about a form, as JSON.
 func (e *ScriptedElection) Checked(by *sim.Actor, stage string, fields sim.Object) string {
 	e.T.Helper()
-	var check procedure.Check
+	var check hook.Check
 	by.Post("/tasks/"+e.OpenTask(stage).ID+"/check", sim.Object{"form": fields}).Into(&check)
 	text, err := json.Marshal(check)
 	require.NoError(e.T, err)

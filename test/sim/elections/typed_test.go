@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/test/sim"
 )
 
@@ -137,7 +138,7 @@ func (p *typist) fill(name string, form sim.Object, ask func() *sim.Response, wa
 			value = n
 		}
 
-		var check procedure.Check
+		var check hook.Check
 		ask().Must().Into(&check)
 		if rows, isList := check.Proposed[keys[0]].([]any); isList && form[keys[0]] == nil {
 			form[keys[0]] = rows

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/server/polls"
 	"gongzhi/test/sim"
 )
@@ -26,7 +27,7 @@ func TestTheTableOfChoicesEqualsARecount(t *testing.T) {
 		for i, choice := range []string{"yes", "no", "yes", "abstain"} {
 			w.Stranger("owner").Post("/vote/cast", sim.Object{"code": letters.Items[i].Code, "choice": choice}).Must()
 		}
-		w.Advance(c.Waiting(procedure.VotingClock).Until.Add(sim.SameMoment))
+		w.Advance(c.Waiting(voting.VotingClock).Until.Add(sim.SameMoment))
 		sim.SendAnswer(c, "count", procedure.Submit, sim.Reply{Attach: true}).Must()
 		sim.SendAnswer(c, "witness", procedure.Agree, sim.Reply{}).Must()
 		w.Observe()

@@ -16,6 +16,7 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/catalog"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/record"
 	"gongzhi/test/sim"
 )
@@ -124,7 +125,7 @@ type filingPage struct {
 	client *sim.Client
 }
 
-func (p filingPage) check(form sim.Object) (check procedure.Check) {
+func (p filingPage) check(form sim.Object) (check hook.Check) {
 	r := postUnrecorded(p.client, fmt.Sprint("/procedures/", p.Kind, "/check"), sim.Object{"form": form})
 	_ = json.Unmarshal(r.Body, &check) // a refusal is not OK
 	return check

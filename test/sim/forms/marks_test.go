@@ -22,6 +22,7 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/catalog"
+	"gongzhi/internal/procedure/jsontree"
 	"gongzhi/internal/required"
 	"gongzhi/internal/slicex"
 	"gongzhi/test/sim"
@@ -407,7 +408,7 @@ func (s typedSchema) listFilled(prefix string, value any) (paths []string) {
 		member, inner := s.Properties[name], object[name]
 		raw, _ := json.Marshal(inner)
 		_, isBox := inner.(bool)
-		if isBox || member.ReadOnly || (inner != 0.0 && procedure.IsSameJSON(raw, nil)) {
+		if isBox || member.ReadOnly || (inner != 0.0 && jsontree.IsSameJSON(raw, nil)) {
 			continue
 		}
 

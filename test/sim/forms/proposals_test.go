@@ -12,6 +12,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/slicex"
 	"gongzhi/test/sim"
 )
@@ -112,7 +113,7 @@ func findRefusedProposals(c *sim.Case, t *sim.Turn, delay time.Duration) []proce
 		maps.DeleteFunc(opened.Form, func(field string, _ any) bool { return slices.Contains(stage.Asks, field) })
 	}
 
-	var check procedure.Check
+	var check hook.Check
 	proposed := map[string]bool{}
 	for range 4 { // a proposed value leads to further ones
 		check = opened.Precheck()

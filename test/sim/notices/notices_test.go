@@ -11,6 +11,7 @@ import (
 
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/catalog"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/server/residents"
 	"gongzhi/test/sim"
 	"gongzhi/test/sim/elections"
@@ -35,7 +36,7 @@ var stories = map[procedure.Kind]func(*testing.T){
 
 func TestNoOvertakenNoticeLooksCurrent(t *testing.T) {
 	t.Parallel()
-	keepsAll := reflect.ValueOf(procedure.KeepAllNotices).Pointer()
+	keepsAll := reflect.ValueOf(hook.KeepAllNotices).Pointer()
 	for kind, i := range catalog.Intakes(nil) {
 		hasNotices := i.Announce != nil || i.WriteNotice != nil || i.Publishes != nil
 		if hasNotices && reflect.ValueOf(i.MarkNotices).Pointer() != keepsAll {

@@ -10,8 +10,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/cases"
-	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/catalog"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 	"gongzhi/test/sim"
@@ -35,7 +35,7 @@ func requireOvertaken(t *testing.T, c *sim.Case, want ...string) (notes string) 
 			require.Equal(t, n.Notice, other.Notice)
 		}
 		require.Equal(t, n.Open, slices.ContainsFunc(open.Items, isSame), n.Title)
-		if n.State == procedure.NoticeCurrent {
+		if n.State == hook.NoticeCurrent {
 			require.Empty(t, n.StateNote, n.Title)
 			continue
 		}

@@ -6,6 +6,7 @@ import (
 	"gongzhi/internal/polls/ballot"
 	"gongzhi/internal/polls/consent"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/test/sim"
 )
 
@@ -95,7 +96,7 @@ type consentPoll struct {
 	triedLate bool
 	recounted bool
 
-	days  procedure.VotingDays // that the organiser has chosen; zero: none
+	days  voting.VotingDays // that the organiser has chosen; zero: none
 	paper paperBallots
 
 	objections []string // without an answer
@@ -228,7 +229,7 @@ func (p *consentPoll) answer(turn *sim.Turn) {
 		if p.form.Platform == "" && world.Chance(40) {
 			p.chooseDays()
 		}
-	case procedure.SecondEntryStage: // it is left to answer only where web ballots have overtaken the paper ones
+	case voting.SecondEntryStage: // it is left to answer only where web ballots have overtaken the paper ones
 		turn.Skip = p.paper.waiting()
 	case "count":
 		// another case has moved the clock past the close: the box is emptied first

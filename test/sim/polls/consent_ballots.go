@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/test/sim"
 )
 
@@ -83,7 +83,7 @@ func (p *consentPoll) vote() {
 		}
 	}
 
-	inTime := p.Waiting(procedure.VotingClock) != nil && w.Now().Add(time.Hour).Before(window.closes)
+	inTime := p.Waiting(voting.VotingClock) != nil && w.Now().Add(time.Hour).Before(window.closes)
 	if inTime && len(p.pending) > 0 && (!p.heldBack || window.extended) {
 		p.castPending(window)
 		w.Observe()

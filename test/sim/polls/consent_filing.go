@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/test/sim"
 )
 
@@ -129,7 +130,7 @@ func tryLostScheme(w *sim.World) {
 		w.Advance(lastDay.Start().Add(17 * time.Hour))
 	}
 	w.Coverage.Reach(voteCoolOff)
-	var check procedure.Check
+	var check hook.Check
 	by := w.Actor(unit, lost.Case.Case.InitiatorRole)
 	by.Post("/procedures/consent/check", sim.Object{"form": lost.Form()}).Into(&check)
 

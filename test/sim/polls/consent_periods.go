@@ -8,6 +8,7 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/polls"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/test/sim"
 )
 
@@ -79,7 +80,7 @@ func (p *consentPoll) chooseDays() {
 	}
 	p.organiser().Get("/polls/" + p.Number).Into(&board)
 	first := board.Days.Earliest.AddDays(w.Between(0, 5))
-	p.days = procedure.VotingDays{First: first, Last: first.AddDays(w.Between(4, 40))}
+	p.days = voting.VotingDays{First: first, Last: first.AddDays(w.Between(4, 40))}
 	p.post("/days", sim.Object{"first": p.days.First, "last": p.days.Last}).Must()
 	w.Coverage.Reach(daysChosen)
 }
@@ -129,9 +130,9 @@ func (p *consentPoll) checkPeriods() {
 }
 
 // requireFrozenBefore holds that nobody votes on a roll that is not frozen.
-func (p *consentPoll) requireFrozenBefore(voting time.Time) {
-	if frozen := p.lastNotice("frozen"); frozen.IsZero() || frozen.After(voting) {
-		p.Failf("consent.unfrozen", "the roll is frozen at %s, and is needed at %s", frozen, voting)
+func (p *consentPoll) requireFrozenBefore(opens time.Time) {
+	if frozen := p.lastNotice("frozen"); frozen.IsZero() || frozen.After(opens) {
+		p.Failf("consent.unfrozen", "the roll is frozen at %s, and is needed at %s", frozen, opens)
 	}
 }
 
@@ -166,7 +167,7 @@ func (p *consentPoll) checkWindow(noticeUntil calendar.Date, counted time.Time) 
 	}
 
 	length := votingDays
-	if p.days != (procedure.VotingDays{}) && !window.corrected {
+	if p.days != (voting.VotingDays{}) && !window.corrected {
 		length = p.days.First.DaysUntil(p.days.Last) + 1
 		if window.opens.Before(p.days.First.Start()) || !window.firstCloses.Equal(window.opens.AddDate(0, 0, length)) {
 			p.Failf("consent.days", "the days %v were chosen, and the window is %+v", p.days, window)

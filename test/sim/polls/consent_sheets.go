@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/internal/polls/ballot"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/test/sim"
 )
 
@@ -100,7 +101,7 @@ func (p *consentPoll) leaveOrFinishSheets(window voteWindow) {
 		w.Advance(later)
 		w.Housekeep()
 		hasHelpers := p.paper.canvassers != nil || p.paper.enterers != nil // they are asked without a task
-		if p.Open() && !hasHelpers && !p.At(procedure.SecondEntryStage) {
+		if p.Open() && !hasHelpers && !p.At(voting.SecondEntryStage) {
 			p.Failf("consent.unasked", "nobody has a task for the waiting ballots")
 		}
 	}
@@ -139,7 +140,7 @@ func (p *consentPoll) finishSheets() {
 	}
 	p.paper.half, p.paper.misread = nil, nil
 	w.Advance(w.Now())
-	if p.At(procedure.SecondEntryStage) {
+	if p.At(voting.SecondEntryStage) {
 		p.Failf("consent.asked", "a second entry is asked for, and no ballot waits")
 	}
 }

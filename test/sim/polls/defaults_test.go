@@ -12,6 +12,7 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/polls/consent"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/test/sim"
 )
 
@@ -92,7 +93,7 @@ func TestAPlainVoteCountsThePaperOfTheNextMorningAndHidesTheDissentersArea(t *te
 			w.Stranger("voter").Post("/vote/cast", sim.Object{"code": letters[i].Code, "choice": choice}).Must()
 		}
 
-		passWait(p.Case, procedure.VotingClock)
+		passWait(p.Case, voting.VotingClock)
 		w.Advance(w.Now().Add(9 * time.Hour))
 		first, second := p.twoOrganisers()
 		for _, letter := range letters[4:] {
@@ -133,7 +134,7 @@ func TestAPlainVoteWhoseQuorumIsOnPaperIsNotExtended(t *testing.T) {
 		p.post("/sheets/received", sim.Object{"ballots": 2}).Must()
 		require.False(t, isAsked())
 
-		passWait(p.Case, procedure.VotingClock)
+		passWait(p.Case, voting.VotingClock)
 		w.Advance(w.Now().Add(9 * time.Hour))
 		first, second := p.twoOrganisers()
 		for _, letter := range letters[:2] {

@@ -12,6 +12,7 @@ import (
 	"gongzhi/internal/polls/consent"
 	"gongzhi/internal/polls/convention"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/jsontree"
 	"gongzhi/server/polls"
 	"gongzhi/test/sim"
 )
@@ -109,7 +110,7 @@ func fileWithLateEntry(w *sim.World, entryDays int) *consentPoll {
 		ctx context.Context, form []byte, who procedure.Filer, now time.Time,
 	) (procedure.Filing, string, error) {
 		filing, title, err := today.File(ctx, form, who, now)
-		days := procedure.NewPatch([]byte(`{"entry_days":-1}`), fmt.Appendf(nil, `{"entry_days":%d}`, entryDays))
+		days := jsontree.NewPatch([]byte(`{"entry_days":-1}`), fmt.Appendf(nil, `{"entry_days":%d}`, entryDays))
 		filing.Facts = days.Overwrite(filing.Facts)
 		return filing, title, err
 	}

@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/internal/polls/consent"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/server/polls"
 	"gongzhi/test/sim"
 )
@@ -50,9 +51,9 @@ func TestAWrongCostIsCorrectedUntilVotingBeginsAndGetsANewNotice(t *testing.T) {
 		p.W.LoseEngine()
 
 		p.W.Advance(first.Add(sim.SameMoment))
-		require.Nil(t, p.Waiting(procedure.VotingClock))
+		require.Nil(t, p.Waiting(voting.VotingClock))
 		passWait(p.Case, "notice")
-		require.NotNil(t, p.Waiting(procedure.VotingClock))
+		require.NotNil(t, p.Waiting(voting.VotingClock))
 		require.True(t, sim.Correct(p.Case, p.organiser(), sim.Object{"cost": "6 万元。"}).Says("correction.final"))
 	})
 }

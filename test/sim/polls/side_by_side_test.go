@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/server/polls"
 	"gongzhi/test/sim"
 )
@@ -73,7 +74,7 @@ func TestAVoteDoesNotOpenOnARollThatIsNotFrozen(t *testing.T) {
 		announced := p.poll()
 
 		passWait(p.Case, "notice")
-		require.Nil(t, p.Waiting(procedure.VotingClock))
+		require.Nil(t, p.Waiting(voting.VotingClock))
 		sim.RequireWords(t, readPublicPoll(p).Postponed, "因清册尚未确定而推迟")
 		p.W.LoseEngine()
 
@@ -82,7 +83,7 @@ func TestAVoteDoesNotOpenOnARollThatIsNotFrozen(t *testing.T) {
 		p.post("/letters", sim.Object{}).Must()
 
 		passWait(p.Case, "notice")
-		require.NotNil(t, p.Waiting(procedure.VotingClock))
+		require.NotNil(t, p.Waiting(voting.VotingClock))
 		opened := p.poll()
 		require.Equal(t, announced.Closes.Sub(*announced.Opens), opened.Closes.Sub(*opened.Opens))
 	})

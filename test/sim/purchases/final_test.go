@@ -12,6 +12,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/sampleform"
 	"gongzhi/server/purchases/tenders"
 	"gongzhi/test/sim"
@@ -99,7 +100,7 @@ func TestTalksWithFinalPricesAndAChallenge(t *testing.T) {
 		require.NotContains(t, string(script.Clerk().Get("/cases/"+script.C.Number+"/offers").Body), "88000000")
 
 		world.Advance(world.Now().Add(time.Hour))
-		var check procedure.Check
+		var check hook.Check
 		script.Clerk().Post("/tasks/"+script.Task(script.C, "report").ID+"/check", sim.Object{"form": script.C.Form()}).
 			Into(&check)
 		require.Len(t, check.Proposed["offers"], 3, "one has left")

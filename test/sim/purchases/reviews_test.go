@@ -11,6 +11,7 @@ import (
 
 	"gongzhi/internal/cases"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/sampleform"
 	"gongzhi/internal/slicex"
 	"gongzhi/test/sim"
@@ -64,7 +65,7 @@ func TestAPlainConsultationTakesTenTasksToItsResult(t *testing.T) {
 		untyped := []string{"channel", "start", "deposit", "from", "until"}
 		maps.DeleteFunc(filing, func(field string, _ any) bool { return slices.Contains(untyped, field) })
 		fields := countControls(filing)
-		var first, check procedure.Check // the method comes first, and the days follow from it
+		var first, check hook.Check // the method comes first, and the days follow from it
 		s.Clerk().Post("/procedures/purchase/check", sim.Object{"form": filing}).Into(&first)
 		filing["channel"] = first.Proposed["channel"]
 		s.Clerk().Post("/procedures/purchase/check", sim.Object{"form": filing}).Into(&check)
@@ -73,7 +74,7 @@ func TestAPlainConsultationTakesTenTasksToItsResult(t *testing.T) {
 			task := s.Task(s.C, stage)
 			r := sim.Reply{Opinion: opinion}
 			if typed != nil {
-				var check procedure.Check
+				var check hook.Check
 				s.Clerk().Post("/tasks/"+task.ID+"/check", sim.Object{"form": s.C.Form()}).Into(&check)
 				r.Form = sim.WholeForm(s.C, withProposals(typed, check.Proposed))
 			}
@@ -144,7 +145,7 @@ func TestScoringRulesAreReviewedBeforeTheyArePublished(t *testing.T) {
 		s.paper(s.C, "score_sheet", "", "每缺一个方面扣 5 分")
 		s.award(s.C)
 		sim.RequireWords(t, s.taskPage("bond_losers"), "不予退还的情形", "第二十条")
-		var check procedure.Check
+		var check hook.Check
 		s.Clerk().Post("/tasks/"+s.Task(s.C, "signed").ID+"/check", sim.Object{"form": s.C.Form()}).Into(&check)
 		require.EqualValues(t, 270_000_00, check.Proposed["advance"])
 		require.EqualValues(t, 45_000_00, check.Proposed["performance_bond"])

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/sampleform"
 	"gongzhi/test/sim"
 )
@@ -19,7 +20,7 @@ func (s ScriptedSmall) paper(c *sim.Case, kind string) string {
 
 // referral returns the finding that refers a form to another procedure, or the zero value.
 func (s ScriptedSmall) referral(kind string, form sim.Object) (found procedure.Finding) {
-	var check procedure.Check
+	var check hook.Check
 	s.Clerk().Post("/procedures/"+kind+"/check", sim.Object{"form": form}).Into(&check)
 	for _, f := range check.Findings {
 		if f.Instead != nil {

@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/app/installation/keyring"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/catalog"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/rolls"
 )
@@ -72,7 +73,7 @@ func (r *retirement) retireBallotKeys(ctx context.Context) error {
 func (r *retirement) findBallotNeeds(ctx context.Context, places map[string]int) (map[int][]keyNeed, error) {
 	why := map[procedure.Kind]string{"": "已经提交，还没有开始办理"}
 	for _, p := range catalog.All() {
-		if p.Board == procedure.Polls {
+		if p.Board == voting.Polls {
 			why[p.Kind] = p.Name + "，投票码和检查点的签名由它算出"
 		}
 		if catalog.TakesOffers(p.Kind) {

@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/purchases"
 	"gongzhi/internal/purchases/grant"
 	"gongzhi/internal/purchases/purchase"
@@ -56,7 +57,7 @@ var stageChecks = map[string]struct {
 }
 
 // Check validates a form at a stage; the empty stage is the filing.
-func Check(f Form, stage string, c Context) (result procedure.Check) {
+func Check(f Form, stage string, c Context) (result hook.Check) {
 	ch := checker{Context: c, form: f}
 	at := stageChecks[stage]
 	if at.check != nil {

@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/purchases"
 	"gongzhi/internal/purchases/grant"
 	"gongzhi/internal/purchases/purchase"
@@ -17,13 +18,13 @@ import (
 type intake struct{ purchases.Reads }
 
 // Intake returns the functions that validate and file funded projects, and that write their notice.
-func Intake(r purchases.Reads) procedure.Intake {
+func Intake(r purchases.Reads) hook.Intake {
 	i := intake{r}
-	return procedure.Intake{
-		Check:       procedure.CheckParsed(Parse, i.Check),
-		File:        procedure.FileParsed(Parse, i.File),
-		Announce:    procedure.AnnounceParsed(Facts.announce),
-		MarkNotices: procedure.KeepAllNotices,
+	return hook.Intake{
+		Check:       hook.CheckParsed(Parse, i.Check),
+		File:        hook.FileParsed(Parse, i.File),
+		Announce:    hook.AnnounceParsed(Facts.announce),
+		MarkNotices: hook.KeepAllNotices,
 		WriteNotice: i.WriteNotice,
 		Suppose:     i.Suppose,
 		Corrections: i.correctionRules(),
@@ -33,14 +34,14 @@ func Intake(r purchases.Reads) procedure.Intake {
 }
 
 // Check validates a form at the filer's stage, against its call and the contract ledger.
-func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
+func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (hook.Check, error) {
 	c := Context{Today: calendar.DateOf(now)}
 	var err error
 	if c.Pack, err = who.Load(grant.PackID); err != nil {
-		return procedure.Check{}, err
+		return hook.Check{}, err
 	}
 	if c.Call, err = purchases.ReadForm[grant.Form](ctx, i, form.Call, grant.Kind); err != nil {
-		return procedure.Check{}, err
+		return hook.Check{}, err
 	}
 
 	if !who.Filed.IsZero() {
@@ -48,7 +49,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	}
 	if stageChecks[who.Stage].booked {
 		if err := i.loadLedgerInto(ctx, form, who, &c); err != nil {
-			return procedure.Check{}, err
+			return hook.Check{}, err
 		}
 	}
 

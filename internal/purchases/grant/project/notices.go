@@ -5,6 +5,7 @@ import (
 
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/blocks"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/purchases"
 	"gongzhi/internal/purchases/purchase"
 	"gongzhi/rules"
@@ -69,7 +70,7 @@ func (intake) WriteNotice(_ procedure.Posted, raw []byte, before []procedure.Eve
 }
 
 // announce returns the result notice if the answer publishes it at the stage Closing, and otherwise nil.
-func (f Facts) announce(stage string, answer procedure.Answer, _ procedure.NoticeInputs) []procedure.Posted {
+func (f Facts) announce(stage string, answer procedure.Answer, _ hook.NoticeInputs) []procedure.Posted {
 	if stage != Closing.Name || answer != procedure.Publish {
 		return nil
 	}

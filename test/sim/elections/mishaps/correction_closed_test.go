@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/schedule"
 	"gongzhi/internal/record"
 	"gongzhi/test/sim"
 	"gongzhi/test/sim/elections"
@@ -138,7 +139,7 @@ func TestThoseWhoWorkOnACaseLearnOfItsCorrection(t *testing.T) {
 func TestTheForecastReplaysCorrections(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		p := elections.FileScriptedParty(w)
-		forecast := func() (f procedure.Forecast) {
+		forecast := func() (f schedule.Forecast) {
 			p.Street.Post("/cases/"+p.Number+"/forecast", sim.Object{"assumed": []sim.Object{}}).Into(&f)
 			return f
 		}

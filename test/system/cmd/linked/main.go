@@ -22,6 +22,7 @@ import (
 	"gongzhi/internal/app/installation/config"
 	"gongzhi/internal/embedded"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/store"
 	"gongzhi/internal/store/stores"
 	"gongzhi/rules"
@@ -70,7 +71,7 @@ func run(ctx context.Context, dir string, dying bool) error {
 		Procedures: []app.Procedure{{
 			Procedure: definition(),
 			Carry:     campaign(dying),
-			Intake:    procedure.Intake{Check: acceptForm, File: fileForm},
+			Intake:    hook.Intake{Check: acceptForm, File: fileForm},
 		}},
 		Demo: &app.Demo{
 			Now:      time.Date(2026, 9, 7, 1, 0, 0, 0, time.UTC),
@@ -121,8 +122,8 @@ func definition() procedure.Procedure {
 }
 
 // acceptForm takes every application as it is.
-func acceptForm(context.Context, []byte, procedure.Filer, time.Time) (procedure.Check, error) {
-	return procedure.Check{Findings: []procedure.Finding{}}, nil
+func acceptForm(context.Context, []byte, procedure.Filer, time.Time) (hook.Check, error) {
+	return hook.Check{Findings: []procedure.Finding{}}, nil
 }
 
 func fileForm(context.Context, []byte, procedure.Filer, time.Time) (procedure.Filing, string, error) {

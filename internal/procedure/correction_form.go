@@ -33,12 +33,12 @@ func (p Procedure) WithValues(form, values json.RawMessage) (json.RawMessage, []
 		}
 		found = append(found, p.findOutOfBounds(schema, field, edited[field], given[field])...)
 		edited[field] = given[field]
-		if jsontree.DecodeTree(given[field]) == nil {
+		if jsontree.Decode(given[field]) == nil {
 			delete(edited, field)
 		}
 	}
 
-	return jsontree.EncodeTree(edited), found, nil
+	return jsontree.Encode(edited), found, nil
 }
 
 // SpreadNames returns the form after, in which each name that was corrected in one of r.Names is corrected in the
@@ -66,7 +66,7 @@ func (r CorrectionRules) SpreadNames(before, after json.RawMessage) json.RawMess
 		return after
 	}
 
-	return jsontree.EncodeTree(r.mapNames(patch.After, "", func(name string) string {
+	return jsontree.Encode(r.mapNames(patch.After, "", func(name string) string {
 		if is, found := renamed[name]; found {
 			return is
 		}

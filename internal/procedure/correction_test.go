@@ -104,7 +104,7 @@ func FuzzChangesOfAnyShape(f *testing.F) {
 
 	f.Fuzz(func(t *testing.T, before, after string) {
 		for _, text := range []string{before, after} {
-			if !json.Valid([]byte(text)) || jsontree.AsObject(jsontree.DecodeTree([]byte(text))) == nil {
+			if !json.Valid([]byte(text)) || jsontree.AsObject(jsontree.Decode([]byte(text))) == nil {
 				t.Skip()
 			}
 		}

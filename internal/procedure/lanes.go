@@ -116,7 +116,7 @@ func SetsOf(table json.RawMessage) []Set { return slicex.Map(selectRows(table, S
 
 // RowsOf returns a Table's value with only the rows of some sets.
 func RowsOf(table json.RawMessage, sets []Set) json.RawMessage {
-	return jsontree.EncodeTree(selectRows(table, func(s Set) bool { return slices.Contains(sets, s) }))
+	return jsontree.Encode(selectRows(table, func(s Set) bool { return slices.Contains(sets, s) }))
 }
 
 // withOtherRows returns the rows given of a Table together with the stored rows of the other sets.

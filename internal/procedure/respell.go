@@ -36,7 +36,7 @@ func RespellCandidates(p jsontree.Patch, value json.RawMessage) json.RawMessage 
 	if len(names) == 0 || len(value) == 0 {
 		return value
 	}
-	return jsontree.EncodeTree(mapTexts(jsontree.DecodeTree(value), func(text string) string {
+	return jsontree.Encode(mapTexts(jsontree.Decode(value), func(text string) string {
 		name, _, _ := strings.Cut(text, "（") // a namesake has a number after the name
 		for _, wrong := range []string{text, name} {
 			if right, found := names[wrong]; found {

@@ -127,7 +127,7 @@ func (e Event) WithNoticeFacts(facts json.RawMessage) Event {
 	var r NoticeRecord
 	_ = json.Unmarshal(e.Fields, &r) // a notice of an earlier release has no record
 	r.Facts = facts
-	e.Fields = jsontree.EncodeTree(r)
+	e.Fields = jsontree.Encode(r)
 	return e
 }
 

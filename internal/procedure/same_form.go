@@ -11,8 +11,8 @@ import (
 // ChangedFields returns the fields in which two forms say something different, sorted. See SaysTheSame.
 func (p Procedure) ChangedFields(before, after json.RawMessage) []string {
 	form := formField{Properties: p.schema().Properties}
-	was := form.standardize(jsontree.DecodeTree(before))
-	is := form.standardize(jsontree.DecodeTree(after))
+	was := form.standardize(jsontree.Decode(before))
+	is := form.standardize(jsontree.Decode(after))
 	return jsontree.ChangedMembers(jsontree.AsObject(was), jsontree.AsObject(is))
 }
 
@@ -21,7 +21,7 @@ func (p Procedure) ChangedFields(before, after json.RawMessage) []string {
 // value, whatever the default.
 func (p Procedure) SaysTheSame(field string, a, b json.RawMessage) bool {
 	f := p.schema().Properties[field]
-	return jsontree.IsSameTree(f.standardize(jsontree.DecodeTree(a)), f.standardize(jsontree.DecodeTree(b)))
+	return jsontree.IsSame(f.standardize(jsontree.Decode(a)), f.standardize(jsontree.Decode(b)))
 }
 
 // WithTicksStated returns a stored form with true in each omitted field whose absence means true. A Patch would take
@@ -42,7 +42,7 @@ func (f formField) standardize(value any) any {
 	switch v := value.(type) {
 	case nil:
 		if f.WhenAbsent != nil {
-			return jsontree.DecodeTree(f.WhenAbsent)
+			return jsontree.Decode(f.WhenAbsent)
 		}
 	case map[string]any:
 		//workflowcheck:ignore it fills a map
@@ -56,7 +56,7 @@ func (f formField) standardize(value any) any {
 		if f.UniqueItems {
 			slices.SortFunc(
 				v,
-				func(a, b any) int { return bytes.Compare(jsontree.EncodeTree(a), jsontree.EncodeTree(b)) },
+				func(a, b any) int { return bytes.Compare(jsontree.Encode(a), jsontree.Encode(b)) },
 			)
 		}
 	}

@@ -227,5 +227,5 @@ func (f formField) isSameValue(was, sent json.RawMessage) bool {
 // decodeForComparison decodes JSON with normalised texts. Absent, null, false, zero and empty values become
 // nil, at any depth.
 func decodeForComparison(raw json.RawMessage) any {
-	return jsontree.PruneEmpty(jsontree.DecodeTree(raw))
+	return jsontree.PruneEmpty(jsontree.Decode(raw))
 }

@@ -39,7 +39,7 @@ func (f Form) Mark(fields []string) (*FieldMarks, error) {
 		return nil, err
 	}
 
-	values, _ := jsontree.DecodeTree(f.Values).(map[string]any)
+	values, _ := jsontree.Decode(f.Values).(map[string]any)
 	s := search{form: f}
 	s.current = s.try(values)
 	typed := s.current.blocks

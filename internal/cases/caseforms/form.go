@@ -98,7 +98,7 @@ func newFormFormatter(filing cases.FilingView, units record.Tree, closed *time.T
 
 // formatFields returns a line for each filled field of a form, and for each row of a table.
 func (f formFormatter) formatFields(raw json.RawMessage) (all []line) {
-	values, _ := jsontree.DecodeTree(raw).(map[string]any)
+	values, _ := jsontree.Decode(raw).(map[string]any)
 	for _, s := range f.fields {
 		if rows, is := values[s.name].([]any); is && s.Items != nil && f.widgets[s.name] == procedure.WidgetTable {
 			all = append(all, f.formatTable(s, rows)...)

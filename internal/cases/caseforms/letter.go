@@ -192,7 +192,7 @@ func (l *Letter) addFields(values map[string]string, c document.Case, filing rec
 		return err
 	}
 
-	fields, _ := jsontree.DecodeTree(l.formAtIssue(filing)).(map[string]any)
+	fields, _ := jsontree.Decode(l.formAtIssue(filing)).(map[string]any)
 	for _, name := range slices.Concat(l.Private, l.Tables) {
 		s := slicex.First(f.fields, func(s schema) bool { return s.name == name })
 		switch {

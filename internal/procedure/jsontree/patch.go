@@ -15,7 +15,7 @@ type Patch struct{ Before, After any }
 
 // NewPatch returns the patch that turns before into after.
 func NewPatch(before, after json.RawMessage) Patch {
-	return Patch{DecodeTree(before), DecodeTree(after)}
+	return Patch{Decode(before), Decode(after)}
 }
 
 // Members returns the names of the top-level members that differ, sorted.
@@ -24,21 +24,21 @@ func (p Patch) Members() []string { return ChangedMembers(AsObject(p.Before), As
 // Merge applies the patch to another version of the object. A value is kept if it differs from the old value that the
 // patch expects there.
 func (p Patch) Merge(version json.RawMessage) json.RawMessage {
-	return EncodeTree(mergeTrees(DecodeTree(version), p.Before, p.After, false))
+	return Encode(mergeTrees(Decode(version), p.Before, p.After, false))
 }
 
 // Overwrite applies the patch to another version of the object, whatever values that has.
 func (p Patch) Overwrite(version json.RawMessage) json.RawMessage {
-	return EncodeTree(mergeTrees(DecodeTree(version), p.Before, p.After, true))
+	return Encode(mergeTrees(Decode(version), p.Before, p.After, true))
 }
 
 // mergeTrees applies the change from before to after to version, as a three-way merge. In a conflict after wins if
 // force is set, and otherwise version wins. It changes none of its arguments.
 func mergeTrees(version, before, after any, force bool) any {
 	switch {
-	case IsSameTree(before, after), IsSameTree(version, after):
+	case IsSame(before, after), IsSame(version, after):
 		return version
-	case IsSameTree(version, before):
+	case IsSame(version, before):
 		return after
 	case AsObject(version) != nil && AsObject(after) != nil:
 		return mergeObjects(AsObject(version), AsObject(before), AsObject(after), force)
@@ -55,7 +55,7 @@ func mergeTrees(version, before, after any, force bool) any {
 
 	merged := slices.Clone(rows)
 	for i := range was {
-		if at := findRow(rows, was, i); at >= 0 && !IsSameTree(was[i], is[i]) {
+		if at := findRow(rows, was, i); at >= 0 && !IsSame(was[i], is[i]) {
 			merged[at] = mergeTrees(rows[at], was[i], is[i], false)
 		}
 	}
@@ -89,10 +89,10 @@ func findRow(rows, others []any, i int) int {
 	hasKey := slices.ContainsFunc(rowKeys, func(key string) bool { return wanted[key] != nil })
 	isSame := func(row any) bool {
 		if !hasKey {
-			return IsSameTree(row, others[i])
+			return IsSame(row, others[i])
 		}
 		return !slices.ContainsFunc(rowKeys, func(key string) bool {
-			return !IsSameTree(AsObject(row)[key], wanted[key])
+			return !IsSame(AsObject(row)[key], wanted[key])
 		})
 	}
 	if i < len(rows) && (isSame(rows[i]) || (wanted != nil && !hasKey && len(rows) == len(others))) {
@@ -129,7 +129,7 @@ func (p Patch) Edits() []Edit {
 		was, _ := before.([]any)
 		is, _ := after.([]any)
 		switch {
-		case IsSameTree(before, after):
+		case IsSame(before, after):
 		case AsObject(before) != nil || AsObject(after) != nil:
 			for _, name := range ChangedMembers(AsObject(before), AsObject(after)) {
 				walk(append(slices.Clip(path), name), AsObject(before)[name], AsObject(after)[name])
@@ -149,9 +149,9 @@ func (p Patch) Edits() []Edit {
 
 // AppliesTo reports whether another version of the object has the value that the edit replaces.
 func (e Edit) AppliesTo(version json.RawMessage) bool {
-	value := AsObject(DecodeTree(version))[e.Field()]
+	value := AsObject(Decode(version))[e.Field()]
 	before := AsObject(e.Whole)[e.Field()]
-	return !IsSameTree(value, mergeTrees(value, before, withValue(before, e.Path[1:], e.After), false))
+	return !IsSame(value, mergeTrees(value, before, withValue(before, e.Path[1:], e.After), false))
 }
 
 // withValue returns a copy of tree with value at path.

@@ -98,7 +98,7 @@ func FuzzPatch(f *testing.F) {
 
 	f.Fuzz(func(t *testing.T, before, after, version string) {
 		for _, text := range []string{before, after, version} {
-			if !json.Valid([]byte(text)) || AsObject(DecodeTree([]byte(text))) == nil {
+			if !json.Valid([]byte(text)) || AsObject(Decode([]byte(text))) == nil {
 				t.Skip()
 			}
 		}

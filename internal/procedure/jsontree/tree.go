@@ -10,23 +10,23 @@ import (
 	"gongzhi/internal/procedure/plaintext"
 )
 
-// DecodeTree decodes raw with numbers as json.Number. It returns nil if raw is empty or invalid.
-func DecodeTree(raw json.RawMessage) (tree any) {
+// Decode decodes raw with numbers as json.Number. It returns nil if raw is empty or invalid.
+func Decode(raw json.RawMessage) (tree any) {
 	d := json.NewDecoder(bytes.NewReader(raw))
 	d.UseNumber()
 	_ = d.Decode(&tree) // it is stored JSON, or absent
 	return tree
 }
 
-// EncodeTree returns the JSON of a tree.
-func EncodeTree(tree any) json.RawMessage {
+// Encode returns the JSON of a tree.
+func Encode(tree any) json.RawMessage {
 	raw, _ := json.Marshal(tree) // it was read as JSON
 	return raw
 }
 
-// IsSameTree reports whether two values are equal after PruneEmpty. It prunes only the parts that differ, because every
+// IsSame reports whether two values are equal after PruneEmpty. It prunes only the parts that differ, because every
 // read of a corrected case compares all versions of its form.
-func IsSameTree(a, b any) bool {
+func IsSame(a, b any) bool {
 	switch one := a.(type) {
 	case map[string]any:
 		if other, isObject := b.(map[string]any); isObject {
@@ -34,7 +34,7 @@ func IsSameTree(a, b any) bool {
 		}
 	case []any:
 		if other, isList := b.([]any); isList {
-			return slices.EqualFunc(one, other, IsSameTree)
+			return slices.EqualFunc(one, other, IsSame)
 		}
 	default:
 		if a == b {
@@ -47,7 +47,7 @@ func IsSameTree(a, b any) bool {
 //workflowcheck:ignore the order does not change the result
 func isSameObject(one, other map[string]any) bool {
 	for name, value := range one {
-		if !IsSameTree(value, other[name]) {
+		if !IsSame(value, other[name]) {
 			return false
 		}
 	}
@@ -60,7 +60,7 @@ func isSameObject(one, other map[string]any) bool {
 }
 
 // IsSameJSON reports whether two JSON values are equal, if absent, false, zero and empty values count as equal.
-func IsSameJSON(a, b json.RawMessage) bool { return IsSameTree(DecodeTree(a), DecodeTree(b)) }
+func IsSameJSON(a, b json.RawMessage) bool { return IsSame(Decode(a), Decode(b)) }
 
 // AsObject returns the members of a tree, or nil if it is no object.
 func AsObject(tree any) map[string]any {
@@ -75,7 +75,7 @@ func ChangedMembers(before, after map[string]any) []string {
 	names := slices.AppendSeq(slices.Collect(maps.Keys(before)), maps.Keys(after))
 	slices.Sort(names)
 	return slices.DeleteFunc(slices.Compact(names), func(name string) bool {
-		return IsSameTree(before[name], after[name])
+		return IsSame(before[name], after[name])
 	})
 }
 

@@ -126,7 +126,7 @@ func withRoundCleared(derived map[string]any) map[string]any {
 // IsResent reports whether the finding f only objects to values that the server has removed from the stored form,
 // either for a new round or at the opening. An API client that keeps its own copy of the form still sends those values.
 func IsResent(f procedure.Finding, reached []string, stored, sent json.RawMessage) bool {
-	fields, _ := jsontree.DecodeTree(stored).(map[string]any)
+	fields, _ := jsontree.Decode(stored).(map[string]any)
 	_, isOfRound := withRoundCleared(map[string]any{"bidders": nil})[f.Field]
 	isCounted := slices.Contains(Count.Asks, f.Field) && slices.Contains(reached, Count.Name)
 	isCleared := isOfRound && fields[f.Field] == nil && (isCounted || slices.Contains(reached, Again.Name))

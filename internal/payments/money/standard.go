@@ -83,11 +83,16 @@ func (t *Trail) DescribeArrear(a procedure.Arrear) string {
 	a.Day = paid.day
 	text := a.Describe()
 	if paid.returnedAt != 0 {
-		difference := "除原金额外另应补发 " + rules.Yuan(a.Is-a.Was)
-		if a.Is < a.Was {
-			difference = "原金额多计 " + rules.Yuan(a.Was-a.Is)
+		difference := rules.Yuan(max(a.Is-a.Was, a.Was-a.Is)) + " 元"
+		text = procedure.WithoutWeekdays(a.Day.Long()) + "的付款已退票，"
+		switch {
+		case paid.isWaived:
+			text += "经确认不再发放；差额 " + difference + "请核实"
+		case a.Is < a.Was:
+			text += "原金额多计 " + difference
+		default:
+			text += "除原金额外另应补发 " + difference
 		}
-		text = procedure.WithoutWeekdays(a.Day.Long()) + "的付款已退票，" + difference + " 元"
 	}
 
 	opening, _ := slicex.Find(t.events, func(e procedure.Event) bool {

@@ -41,3 +41,19 @@ func TestAPayerIsToldNoAmountThatAFormulaHasReplaced(t *testing.T) {
 	require.Len(t, payment.DescribeApprovals(), 1)
 	require.Contains(t, payment.DescribeApprovals()[0].Message, "30.00 元")
 }
+
+func TestAnArrearOfAWaivedPaymentIsNotCalledDue(t *testing.T) {
+	t.Parallel()
+	paid := event(procedure.TaskAnswered, "payer",
+		procedure.Answered{Task: "pay", Stage: "pay", Answer: procedure.Paid}, "")
+	trail := Read(sampleProcedure(), filed(`{"sum":160000}`, paid))
+	describeAfter := func(moved procedure.Transfer) string {
+		moved.Task = "pay"
+		trail.followTransfer(procedure.Event{Seq: 3}, moved)
+		return trail.DescribeArrear(procedure.Arrear{Payment: 2, Was: 1600_00, Is: 1800_00})
+	}
+
+	require.Contains(t, describeAfter(procedure.Transfer{IsReturn: true}), "已退票，除原金额外另应补发 200.00 元")
+	require.Contains(t, describeAfter(procedure.Transfer{Waiver: procedure.NotOwed}),
+		"已退票，经确认不再发放；差额 200.00 元请核实")
+}

@@ -18,6 +18,7 @@ type transfer struct {
 	made       int       // the index of the event that has recorded it
 	repeats    *transfer // the returned one that it follows, or nil
 	returnedAt int64     // the event of its return, or 0 if it stands
+	isWaived   bool      // it has been returned, and is not made again
 }
 
 // PaysPeriodically reports whether a procedure has a paying stage that is repeated in each period.
@@ -60,6 +61,7 @@ func (t *Trail) followTransfer(e procedure.Event, moved procedure.Transfer) {
 	case moved.Waiver == procedure.NotReturned:
 		paid.returnedAt = 0
 	}
+	paid.isWaived = moved.Waiver == procedure.NotOwed
 	t.transfers[moved.Task] = paid
 
 	if moved.IsReturn {

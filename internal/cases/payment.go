@@ -143,6 +143,10 @@ func (s *Service) doubtRefusedRecipient(
 		return nil, err
 	}
 
+	if loaded.happened != nil { // the payer could not know of a return after the day of the payment
+		all = slices.DeleteFunc(all, func(tr taskTransfer) bool { return tr.returnedOn.After(loaded.happened.Day) })
+	}
+
 	due.entered = form
 	if returned, isRefused := reader.findRefusal(due, all); isRefused {
 		found.Doubt(money.CodeRefusedPayee, "", "此前的付款于%s被银行退回，%s",

@@ -401,3 +401,25 @@ func TestALateEntryDoesNotMakeTheNextMonthDueBeforeItsEnd(t *testing.T) {
 		require.True(t, second.Day.After(granted.AddMonths(2)), second.Day)
 	})
 }
+
+func TestOnlyAPaymentAfterAReturnIsDoubtedForItsAccount(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		c, _, payer := grantSubsistenceToAccount(w)
+		granted := w.Today()
+		w.Advance(granted.AddMonths(2).AddDays(3).Start())
+		paidOn := w.Today().String()
+		sim.SendAnswer(c, "monthly_pay", procedure.Paid, sim.Reply{By: payer}).Must()
+
+		w.Advance(w.Now().AddDate(0, 0, 2))
+		returnPayment(payer, sim.PaymentsOf(c, payer)[0]).Must()
+		sim.ConfirmCorrection(c)
+
+		w.Advance(w.Now().AddDate(0, 0, 1))
+		sim.SendAnswer(c, "monthly_pay", procedure.Paid, sim.Reply{By: payer, Happened: paidOn}).Must()
+		require.NotContains(t, sim.PaymentWarnings(c), "此前的付款于")
+
+		w.Advance(granted.AddMonths(3).AddDays(3).Start())
+		sim.SendAnswer(c, "monthly_pay", procedure.Paid, sim.Reply{By: payer}).Must()
+		require.Contains(t, sim.PaymentWarnings(c), "此前的付款于")
+	})
+}

@@ -195,13 +195,17 @@ func (a *assessment) findConsequences(ctx context.Context, facts []string) (all 
 // walkRecord replays the case's events in both variants, with the wrong and with the corrected values. It assesses the
 // entries and notices from the first slip on. Afterwards both variants are at the last event.
 func (a *assessment) walkRecord(ctx context.Context) error {
+	redated := slices.Clone(a.events)
+	for _, opinion := range a.Opinions {
+		opinion.Redate(redated)
+	}
+
 	entries := a.entries
 	for i, e := range a.events {
 		var err error
-		corrected := e
+		corrected := redated[i]
 		corrected.Note = cmp.Or(a.opinions[e.Seq], e.Note)
 		for _, opinion := range a.Opinions {
-			corrected = opinion.Redate(corrected)
 			corrected.Files = slices.DeleteFunc(slices.Clone(corrected.Files), func(id string) bool {
 				return slices.Contains(opinion.WrongFiles, id)
 			})

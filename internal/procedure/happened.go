@@ -38,7 +38,8 @@ type Placed struct {
 // Time returns the moment that stands for the day: its last second, so that a deadline within the day counts as missed.
 func (h Happened) Time() time.Time { return h.Day.End().Add(-time.Second) }
 
-// CorrectedDay is the correction of the earlier day that an answer has named. Was is zero if it has named none.
+// CorrectedDay is the correction of the earlier day that an answer has named. If it has named none, Was is the day of
+// the entry for a payment, and zero for any other answer.
 type CorrectedDay struct {
 	Was        calendar.Date `json:"was"`
 	Is         calendar.Date `json:"is"`
@@ -56,27 +57,42 @@ func (d CorrectedDay) Concerns(next Set) bool {
 // ChangesWords reports whether the text of the opinion may have changed.
 func (o CorrectedOpinion) ChangesWords() bool { return o.Day == nil || !o.Day.SameText }
 
-// Redate returns e with the corrected day, if e is the answer or the end of its stage, and otherwise e.
-func (o CorrectedOpinion) Redate(e Event) Event {
-	if o.Day == nil || e.Seq < o.Answer || (e.Seq > o.Answer && e.Type != StageLeft) {
-		return e
-	}
-	var step struct {
-		Stage    string
-		Happened Happened
-	}
-	if json.Unmarshal(e.Data, &step) != nil || step.Stage != o.Stage || step.Happened.Day != o.Day.Was {
-		return e
+// Redate gives the corrected day to the answer and to the end of its stage. It changes events in place.
+func (o CorrectedOpinion) Redate(events []Event) {
+	if o.Day == nil {
+		return
 	}
 
-	if o.Day.Was.IsZero() {
-		var members map[string]json.RawMessage
-		_ = json.Unmarshal(e.Data, &members) // it has just been decoded
-		members["happened"] = json.RawMessage("{}")
-		e.Data, _ = json.Marshal(members)
+	for i, e := range events {
+		if e.Seq < o.Answer || (e.Seq > o.Answer && e.Type != StageLeft) {
+			continue
+		}
+		var step struct {
+			Stage    string
+			Happened Happened
+		}
+		if json.Unmarshal(e.Data, &step) != nil || step.Stage != o.Stage {
+			continue
+		}
+
+		named := step.Happened.Day
+		if named == o.Day.Was || (named.IsZero() && calendar.DateOf(e.At) == o.Day.Was) {
+			events[i].Data = withHappenedDay(e.Data, o.Day.Is)
+		}
+		if e.Type == StageLeft {
+			return
+		}
 	}
-	e.Data = withMember(e.Data, "happened.day", o.Day.Is.String())
-	return e
+}
+
+// withHappenedDay returns the payload of an answer or of the end of a stage with another day.
+func withHappenedDay(payload json.RawMessage, day calendar.Date) json.RawMessage {
+	var members map[string]json.RawMessage
+	if json.Unmarshal(payload, &members) == nil && members["happened"] == nil {
+		members["happened"] = json.RawMessage("{}")
+		payload, _ = json.Marshal(members) // the members have just been decoded
+	}
+	return withMember(payload, "happened.day", day.String())
 }
 
 // DoneElsewhere returns a copy of the answers of a stage that records a meeting, a decision on paper, or a notice in

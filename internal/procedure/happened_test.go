@@ -61,7 +61,9 @@ func TestACorrectedDayRestatesItsAnswerAndTheEndOfItsStage(t *testing.T) {
 	dayOf := func(seq int64, kind EventType, stage string) calendar.Date {
 		e := NewEvent(kind, was.End(), SystemEngine, "", Left{Stage: stage, Happened: &Happened{Day: was}})
 		e.Seq = seq
-		payload, err := decodePayload(corrected.Redate(e))
+		events := []Event{e}
+		corrected.Redate(events)
+		payload, err := decodePayload(events[0])
 		require.NoError(t, err)
 		return happenedOf(payload).Day
 	}
@@ -69,4 +71,28 @@ func TestACorrectedDayRestatesItsAnswerAndTheEndOfItsStage(t *testing.T) {
 	require.Equal(t, is, dayOf(6, StageLeft, "meeting"))
 	require.Equal(t, was, dayOf(3, StageLeft, "meeting"), "an earlier round")
 	require.Equal(t, was, dayOf(9, StageLeft, "signing"))
+}
+
+func TestACorrectedDayRestatesOneRoundThatHasNamedNone(t *testing.T) {
+	t.Parallel()
+	entered, is := calendar.Date{Year: 2026, Month: 9, Day: 6}, calendar.Date{Year: 2026, Month: 9, Day: 3}
+	for name, was := range map[string]calendar.Date{"a payment": entered, "another answer": {}} {
+		var events []Event
+		for round := 1; round <= 2; round++ {
+			events = append(events,
+				NewEvent(TaskAnswered, entered.Start(), SystemEngine, "", Answered{Stage: "pay", Round: round}),
+				NewEvent(StageLeft, entered.Start(), SystemEngine, "", Left{Stage: "pay", Round: round}))
+		}
+		for i := range events {
+			events[i].Seq = int64(i + 1)
+		}
+
+		CorrectedOpinion{Stage: "pay", Answer: 1, Day: &CorrectedDay{Was: was, Is: is}}.Redate(events)
+
+		for i, want := range []*Happened{{Day: is}, {Day: is}, nil, nil} {
+			payload, err := decodePayload(events[i])
+			require.NoError(t, err)
+			require.Equal(t, want, happenedOf(payload), "%s, event %d", name, i+1)
+		}
+	}
 }

@@ -94,9 +94,7 @@ func restateForms(forms, counts []*Event, correction Event) {
 // earlier in place.
 func restateOpinion(earlier []Event, e Event) {
 	opinion, _ := e.AsCorrectedOpinion()
-	for i := range earlier {
-		earlier[i] = opinion.Redate(earlier[i])
-	}
+	opinion.Redate(earlier)
 	if i := slices.IndexFunc(earlier, func(o Event) bool { return o.Seq == opinion.Answer }); i >= 0 {
 		earlier[i].Note = e.Note
 		earlier[i].Files = slices.DeleteFunc(slices.Clone(earlier[i].Files), func(id string) bool {

@@ -41,7 +41,7 @@ func ListPaid(p procedure.Procedure, events []procedure.Event, since calendar.Da
 
 		answer := Approval{Event: e, Answered: payloadOf[procedure.Answered](e)}
 		stage, _ := p.Stage(answer.Stage)
-		paid := Paid{Event: e, Day: findDayOf(answer, events[i:]), decided: i + 1}
+		paid := Paid{Event: e, Day: calendar.DateOf(answer.moment().At), decided: i + 1}
 		if option, _ := stage.Option(answer.Answer); !option.IsPayment() || paid.Day.Before(since) {
 			continue
 		}
@@ -59,16 +59,6 @@ func ListPaid(p procedure.Procedure, events []procedure.Event, since calendar.Da
 		}
 	}
 	return all
-}
-
-// findDayOf returns the day of an answer, as the last correction among some later events has it.
-func findDayOf(answer Approval, later []procedure.Event) calendar.Date {
-	for _, e := range slices.Backward(later) {
-		if corrected, _ := e.AsCorrectedOpinion(); corrected.Answer == answer.Seq && corrected.Day != nil {
-			return corrected.Day.Is
-		}
-	}
-	return calendar.DateOf(answer.moment().At)
 }
 
 // DescribeArrear describes an arrear with the period of its payment, and with the day and the state that this has now.

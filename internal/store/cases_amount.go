@@ -7,6 +7,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongzhi/internal/payments/money"
+	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 	"gongzhi/internal/store/db"
@@ -32,16 +33,26 @@ func (r *Reader) CaseAmounts(ctx context.Context, numbers []string) (map[string]
 	return amounts, nil
 }
 
-// listReachedStages returns the stages in which an ended case of a designed procedure has had a task, and nothing for
-// any other case.
-func (r *Reader) listReachedStages(tx *gorm.DB, c projection.CaseDoc) (stages []string, err error) {
+// listPaidStages returns the stages in which an ended case of a designed procedure has recorded a payment, and nothing
+// for any other case.
+func (r *Reader) listPaidStages(tx *gorm.DB, p procedure.Procedure, c caseDoc) ([]string, error) {
 	if c.State.Open() || r.isBuiltIn(c.Kind) {
 		return nil, nil
 	}
 
-	result := tx.Raw("SELECT DISTINCT coalesce(?, '') FROM tasks WHERE case_number = ?", r.db.BodyMember("stage"), c.Number).
-		Scan(&stages)
-	return stages, db.ErrorOf(result, "read the stages of a case")
+	type answered struct{ Stage, Answer string }
+	const query = `SELECT DISTINCT coalesce(?, '') AS stage, coalesce(?, '') AS answer FROM tasks
+		WHERE case_number = ? AND ? = ? AND ? IS NULL`
+	var answers []answered
+	result := tx.Raw(query, r.bodyMember("stage"), r.bodyMember("answer"),
+		c.Number, r.bodyMember("state"), string(record.TaskDone), r.bodyMember("added")).Scan(&answers)
+
+	stages := slicex.FilterMap(answers, func(a answered) (string, bool) {
+		stage, _ := p.Stage(a.Stage)
+		option, _ := stage.Option(procedure.Answer(a.Answer))
+		return a.Stage, option.IsPayment()
+	})
+	return stages, db.ErrorOf(result, "read the answers of a case")
 }
 
 // sumAmounts takes two queries of case numbers: the cases that include others, and all that match.
@@ -90,7 +101,9 @@ func (r *Reader) narrowedCases(tx *gorm.DB, s record.Scope, f record.CaseFilter)
 	if err != nil || !found {
 		return matching, err
 	}
-	return r.db.JoinByLookup(matching, set, "case_number", projection.CasesTable, "number").Session(&gorm.Session{}), nil
+	return r.db.JoinByLookup(matching, set, "case_number", projection.CasesTable, "number").
+			Session(&gorm.Session{}),
+		nil
 }
 
 var largestAmounts = db.Descending("cases.amount", "sort_key", "number")

@@ -203,11 +203,11 @@ func (r *Reader) saveFormWords(tx *gorm.DB, forms []searchForm) error {
 			CaseNumber: f.kase.Number,
 			Words:      strings.ReplaceAll(projection.SearchText(append(found.texts, p.Name)...), "\x00", ""),
 		}
-		reached, err := r.listReachedStages(tx, f.kase)
+		paidIn, err := r.listPaidStages(tx, *p, f.kase)
 		if err != nil {
 			return err
 		}
-		if amount := money.FindCaseAmount(*p, f.kase.State, reached, form); amount != nil {
+		if amount := money.FindCaseAmount(*p, f.kase.State, paidIn, form); amount != nil {
 			row.Fen = &amount.Fen
 			row.AmountTitle, row.PartOf = amount.Title, strings.ReplaceAll(amount.PartOf, "\x00", "")
 		}

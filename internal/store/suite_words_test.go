@@ -57,7 +57,7 @@ func testSearchDefined(t *testing.T, b storetest.Bundle) {
 	require.Empty(t, listed(t, b, storetest.Everything, record.CaseFilter{Text: "13900001111"}))
 }
 
-// A case that has ended has the amount of the payments that it has reached.
+// A case that has ended has the amount of the payments that it has made.
 func testAmountAtTheEnd(t *testing.T, b storetest.Bundle) {
 	storetest.SaveTree(t, b)
 	d := record.Definition{Kind: "xw-relief", District: "XW", Draft: flow.Template("relief").Text()}
@@ -68,7 +68,9 @@ func testAmountAtTheEnd(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, b.SaveDefinition(t.Context(), d, version, record.AuditEntry{}))
 
 	script := storetest.File(t, b.Store, d.Kind, "XW", "0101", storetest.Now, `{"advanced":200,"remainder":600}`)
-	script.OpenTask("advance", procedure.Holder{Unit: "0101", Role: procedure.CommunityDirector}, nil)
+	payer := procedure.Holder{Unit: "0101", Role: procedure.CommunityDirector}
+	script.Says("advance", 1, payer, "", procedure.Paid)
+	script.OpenTask("pay", payer, nil)
 	storetest.AppendAll(t, b, script)
 	amounts, err := b.CaseAmounts(t.Context(), []string{script.Number})
 	require.NoError(t, err)

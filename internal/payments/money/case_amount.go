@@ -39,10 +39,10 @@ func readField[T any](form amountForm, field string) T {
 	return value
 }
 
-// FindCaseAmount returns the amount of a case with a state and a form, or nil. reached are the stages in which an ended
-// case of a designed procedure has had a task.
+// FindCaseAmount returns the amount of a case with a state and a form, or nil. paidIn are the stages in which an ended
+// case of a designed procedure has recorded a payment.
 func FindCaseAmount(
-	p procedure.Procedure, state procedure.CaseState, reached []string, text json.RawMessage,
+	p procedure.Procedure, state procedure.CaseState, paidIn []string, text json.RawMessage,
 ) *CaseAmount {
 	var form amountForm
 	if json.Unmarshal(text, &form) != nil {
@@ -61,7 +61,7 @@ func FindCaseAmount(
 	case "purchase":
 		return asPartOf(form.firstOf(p, "budget"), form.dividedPurchase())
 	}
-	return form.sumOfPayouts(p, state, reached)
+	return form.sumOfPayouts(p, state, paidIn)
 }
 
 func asPartOf(amount *CaseAmount, whole string) *CaseAmount {
@@ -105,9 +105,9 @@ func (form amountForm) dividedPurchase() string {
 }
 
 // sumOfPayouts returns what the stages of a designed procedure pay together. Payments may be alternatives, so several
-// amounts are added only when the case has ended, and only those whose stages it has reached. The limit that they share
+// amounts are added only when the case has ended, and then only those that it has paid. The limit that they share
 // stands in while none is known.
-func (form amountForm) sumOfPayouts(p procedure.Procedure, state procedure.CaseState, reached []string) *CaseAmount {
+func (form amountForm) sumOfPayouts(p procedure.Procedure, state procedure.CaseState, paidIn []string) *CaseAmount {
 	paid, limits := listPayoutFields(p)
 	if len(paid) == 0 || followsFromPrivate(p, slices.Concat(paid, limits)) {
 		return nil
@@ -121,8 +121,8 @@ func (form amountForm) sumOfPayouts(p procedure.Procedure, state procedure.CaseS
 		return form.firstOf(p, limits[0])
 	}
 
-	if len(known) > 1 {
-		known = slicex.Filter(known, func(field string) bool { return isPaidIn(p, reached, field) })
+	if len(known) > 1 || (len(paid) > 1 && !state.Open()) {
+		known = slicex.Filter(known, func(field string) bool { return isPaidIn(p, paidIn, field) })
 	}
 	last := paid[len(paid)-1]
 	if len(known) == 0 || (state.Open() && !slices.Contains(known, last)) {

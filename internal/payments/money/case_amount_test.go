@@ -73,18 +73,20 @@ func TestALimitStandsOnlyUntilAPaymentIsKnown(t *testing.T) {
 	}
 
 	for _, c := range []struct {
-		state procedure.CaseState
-		form  string
-		fen   int64 // 0: no amount
+		state  procedure.CaseState
+		form   string
+		paidIn []string
+		fen    int64 // 0: no amount
 	}{
 		{state: procedure.Running, form: `{"asked":900}`, fen: 900},
 		{state: procedure.Rejected, form: `{"asked":900}`, fen: 900},
 		{state: procedure.Completed, form: `{"asked":900}`},
 		{state: procedure.Running, form: `{"asked":900,"advanced":200}`},
-		{state: procedure.Completed, form: `{"asked":900,"advanced":200}`, fen: 200},
+		{state: procedure.Completed, form: `{"asked":900,"advanced":200}`, paidIn: []string{"advance"}, fen: 200},
+		{state: procedure.Rejected, form: `{"asked":900,"remainder":600}`},
 		{state: procedure.Running, form: `{"asked":900,"remainder":600}`, fen: 600},
 	} {
-		amount := money.FindCaseAmount(p, c.state, nil, json.RawMessage(c.form))
+		amount := money.FindCaseAmount(p, c.state, c.paidIn, json.RawMessage(c.form))
 		if c.fen == 0 {
 			require.Nil(t, amount, c)
 			continue

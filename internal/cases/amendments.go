@@ -116,9 +116,10 @@ func (s *Service) blockOvertakenAnswers(
 		return err
 	}
 
-	decided := map[string]record.Task{} // the latest task of each stage
+	decided := map[string]record.Task{} // the latest task of each stage whose result is the answer to one task
 	for _, o := range tasks {
-		if isDecidingTask(o) && (o.Answer != "" || o.Unfinished()) {
+		isOneOfSeveral := o.Sign.IsCosigned() || o.Sign == procedure.Collect || strings.Contains(o.Lane, ".")
+		if isDecidingTask(o) && !isOneOfSeveral && (o.Answer != "" || o.Unfinished()) {
 			decided[o.Stage] = o
 		}
 	}

@@ -5,8 +5,11 @@ import (
 	"testing"
 	"time"
 
+	"github.com/stretchr/testify/require"
+
 	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
 	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/record"
 )
@@ -118,4 +121,27 @@ func TestTheStreetThatACommunityBelongsToTodayDecidesItsAmendment(t *testing.T) 
 	by("wu").gives("", "the street of the community that has filed it", func(w *workplace) { w.Case.Unit = "park" })
 	by("wu").gives("", "the street of the community that it is about", aboutPark)
 	by("zhao").gives("「change」由社区当前所属的西街决定，请联系其"+head+"。", "and no longer its former street", aboutPark)
+}
+
+func TestOnlyTheResultOfAStageOvertakesAnAmendment(t *testing.T) {
+	t.Parallel()
+	ifPassed := flow.Answer{Answer: procedure.Submit, When: []flow.Test{{Of: "vote", Is: []string{"agree"}}}}
+	d := flow.Definition{Order: []flow.Line{{Name: "change", Ask: &flow.Stage{Answers: []flow.Answer{ifPassed}}}}}
+	var s Service
+	s.Definitions = oneDefinition{definition: &d}
+	p := procedure.Procedure{Stages: []procedure.Stage{{Name: "change", Amends: &procedure.Amendment{}}}}
+	p.Definition = "sample"
+
+	isBlockedBy := func(objection record.Task) bool {
+		objection.Stage = "vote"
+		objection.Answer = procedure.Object
+		blockers := map[procedure.Answer]Blocker{}
+		tasks := []record.Task{objection}
+		require.NoError(t, s.blockOvertakenAnswers(t.Context(), p, tasks, record.Task{Stage: "change"}, blockers))
+		return len(blockers) > 0
+	}
+	require.True(t, isBlockedBy(record.Task{Lane: "1"}))
+	require.False(t, isBlockedBy(record.Task{Lane: "1", Sign: procedure.ByQuorum}), "one seat of a vote")
+	require.False(t, isBlockedBy(record.Task{Lane: "1", Sign: procedure.Collect}), "one of several opinions")
+	require.False(t, isBlockedBy(record.Task{Lane: "1.2"}), "one of several lanes")
 }

@@ -44,6 +44,7 @@ func flowTimeScripts(set wt.ScriptSet) []wt.Script {
 			wt.Says("2026-09-15 10:00", "view", procedure.Agree, wt.Street("XW-01")).HappenedOn("2026-09-08"),
 			wt.Says("2026-09-15 11:00", "decide", procedure.Object, wt.Meeting).HappenedOn("2026-09-09")),
 		lateAcceptanceScript(),
+		latePeriodScript(),
 	}
 }
 

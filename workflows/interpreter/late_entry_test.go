@@ -80,6 +80,37 @@ func lateAcceptanceScript() wt.Script {
 	}
 }
 
+// latePeriodScript enters the step of a first period after the second has ended, with a day before that end. The step
+// of the second period is due from that end, and not from the day of the first step.
+func latePeriodScript() wt.Script {
+	d := testDefinition("permit")
+	report := *d.Stage("local")
+	report.Title, report.Answers = "月报", []flow.Answer{{Answer: procedure.Submit, Label: "已报送"}}
+	months := flow.Every{
+		Period: flow.Period{N: 1, Unit: calendar.Month},
+		Times:  2,
+		Basis:  report.Basis,
+		Do:     []flow.Line{{Name: "report", Ask: &report}},
+	}
+	d.Order = []flow.Line{
+		{Name: "months", Every: &months},
+		{Name: "done", End: &flow.End{State: procedure.Completed, Text: "已报送"}},
+	}
+
+	office := wt.Street("XW-01")
+	return wt.Script{
+		Name:   "flow-late-period",
+		Start:  wt.Monday,
+		Filing: flowFiling(d, wt.Director("0101"), flow.Values{{Name: "matter", Is: "临时占道"}}),
+		State:  procedure.Completed,
+		Street: "XW-01",
+		Scenes: []wt.Scene{
+			wt.Says("2026-11-09 10:00", "report", procedure.Submit, office).HappenedOn("2026-10-09"),
+			wt.Says("2026-11-10 10:00", "report", procedure.Submit, office),
+		},
+	}
+}
+
 // payingStages returns the names of a template's stages at which money is paid.
 func payingStages(t *testing.T, d *flow.Definition, name string) []string {
 	published, err := flow.Publish(d.Text(), "XW", procedure.Kind(name), 1)

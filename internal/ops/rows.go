@@ -52,7 +52,7 @@ func (r Reason) Title() string { return cmp.Or(reasonTitles[r], Kind(r).Title())
 type Row struct {
 	Incident    string `json:"incident,omitempty" doc:"the id of the row's incident; absent for a late task that has none, as before the next sweep"`
 	Kind        Kind   `json:"kind" doc:"the kind of that incident; overdue without one"`
-	Reason      Reason `json:"reason" doc:"the code of the cause: unread, read, suspended, late_duty, vacant, disabled, departed, recused, or else the kind"`
+	Reason      Reason `json:"reason" doc:"the code of the cause: unread, read, suspended, paused, late_duty, vacant, disabled, departed, recused, or else the kind"`
 	ReasonTitle string `json:"reason_title" doc:"the Chinese name of the cause"`
 	Case        string `json:"case,omitempty" doc:"the number of the case; absent if the incident has none that the session may see"`
 	Title       string `json:"title" doc:"the title of the case, or else the incident's sentence"`

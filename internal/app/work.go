@@ -14,7 +14,7 @@ import (
 
 	"gongzhi/activities"
 	"gongzhi/internal/app/installation/config"
-	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/scheduled"
 	"gongzhi/internal/engine"
 	"gongzhi/internal/jobs"
 	"gongzhi/internal/notify"
@@ -162,7 +162,7 @@ func (c *services) housekeepingActivities(eng *engine.Engine) *activities.Housek
 		Leftovers:     s,
 		Opinions:      s,
 		Now:           k.engineNow,
-		Scheduled:     cases.Scheduler{Cases: c.cases, Store: s}.Run,
+		Scheduled:     c.newScheduler().Run,
 		TermReminders: c.feature(catalog.Elections).Remind,
 		PollReminders: c.feature(catalog.Polls).Remind,
 	}
@@ -250,4 +250,16 @@ func TakeOver(ctx context.Context, cfg config.Config) error {
 		}
 	}
 	return a.Close()
+}
+
+func (c *services) newScheduler() scheduled.Scheduler {
+	return scheduled.Scheduler{
+		Access:    c.access,
+		Cases:     c.cases,
+		Reader:    c.reader,
+		Store:     c.store,
+		Catalog:   c.catalog,
+		FormReads: c.intakeReads,
+		Clock:     c.clock,
+	}
 }

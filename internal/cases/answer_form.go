@@ -31,7 +31,7 @@ func (s *Service) CheckTaskForm(
 	form = checked.form
 	if prefill := childPrefill(t); prefill != nil {
 		child, check, err := s.checkChildForm(access.NewContext(ctx, loaded.Who), t, loaded.ActorForTask(t), form)
-		loaded.reading(ctx).noteTaken(*prefill, child)
+		loaded.Reading(ctx).noteTaken(*prefill, child)
 		return &check, err
 	}
 	if !loaded.takesForm(t) {

@@ -22,7 +22,7 @@ func TestWhoLearnsWhichCommunityHasComplained(t *testing.T) {
 		require.NoError(t, err)
 		return !strings.Contains(string(read), "杏花") && !strings.Contains(string(read), "xinghua")
 	})
-	hidesFiles := ruleOf(t, func(s *sample) bool { return len(s.withheldEventFiles(complaint, nil)) > 0 })
+	hidesFiles := ruleOf(t, func(s *sample) bool { return len(s.WithheldEventFiles(complaint, nil)) > 0 })
 	hidesInBrief := ruleOf(t, func(s *sample) bool { return s.briefing(FilingView{}, "", nil).IsHidden(complaint) })
 
 	for _, rule := range []sampleRule[bool]{hidesWords, hidesFiles, hidesInBrief} {

@@ -86,7 +86,7 @@ func (s *Service) listCorrectableOpinions(ctx context.Context, p casePast) ([]Co
 		if _, no := p.correctorOf(e, e.opinionTitle()); no != nil {
 			continue
 		}
-		files, err := s.filterEventAttachments(ctx, p.Loaded, []procedure.Event{e.Event}, p.hidden)
+		files, err := s.FilterEventAttachments(ctx, p.Loaded, []procedure.Event{e.Event}, p.hidden)
 		if err != nil {
 			return nil, err
 		}

@@ -131,11 +131,11 @@ func (s *Service) Corrections(ctx context.Context, number string) (*CorrectionsV
 		}
 
 		proposal.Files = slices.Concat(proposal.Files, past.addedFiles(proposal))
-		view.Pending.Attachments, err = s.filterEventAttachments(ctx, past.Loaded,
+		view.Pending.Attachments, err = s.FilterEventAttachments(ctx, past.Loaded,
 			[]procedure.Event{proposal}, past.hidden)
 	}
 
-	loaded.reading(ctx).noteCorrections(view)
+	loaded.Reading(ctx).noteCorrections(view)
 	return &view, err
 }
 
@@ -283,7 +283,7 @@ func (s *Service) previewImpact(
 		describeRecount(impact.CorrectedFields)...)
 	preview.Changes = append(preview.Changes, describeTransfer(impact.CorrectedFields)...)
 	preview.Changes = append(preview.Changes, impact.opinionChanges...)
-	loaded.reading(ctx).noteChanges(preview.Changes)
+	loaded.Reading(ctx).noteChanges(preview.Changes)
 	preview.Findings = append(preview.Findings, impact.warnings...)
 	assessed := assessment{Service: s, casePast: casePast{Loaded: loaded}, impact: impact}
 	if preview.Confirmers, err = assessed.nameConfirmers(ctx); err != nil {

@@ -147,6 +147,6 @@ func (s *Service) completeTaskView(ctx context.Context, loaded Loaded, v TaskVie
 	}
 
 	v.Kept.Form, err = loaded.restoreTypedForm(v.Task, withoutNames(v.Kept.Form, loaded.withheld.Names))
-	loaded.reading(ctx).noteForm(v.Kept.Form)
+	loaded.Reading(ctx).NoteForm(v.Kept.Form)
 	return v, err
 }

@@ -31,7 +31,7 @@ func (s *Service) Events(ctx context.Context, number string, afterSeq int64, lim
 	if err != nil {
 		return nil, err
 	}
-	files, err := s.filterEventAttachments(ctx, loaded, events, hidden)
+	files, err := s.FilterEventAttachments(ctx, loaded, events, hidden)
 	if err != nil {
 		return nil, err
 	}
@@ -65,7 +65,7 @@ func (s *Service) Events(ctx context.Context, number string, afterSeq int64, lim
 		return nil, err
 	}
 
-	reading := loaded.reading(ctx)
+	reading := loaded.Reading(ctx)
 	lines, alsoFor := []EventView{}, loaded.otherUnitsByTask()
 	for _, e := range events {
 		if hidesSupplier {
@@ -94,7 +94,7 @@ func (s *Service) Events(ctx context.Context, number string, afterSeq int64, lim
 			line.Post = cmp.Or(posts[e.Seq], e.Actor.Post, e.Actor.Role.Title())
 		}
 
-		line.Attachments = pickAttachments(files, e.Files...)
+		line.Attachments = PickAttachments(files, e.Files...)
 		lines = append(lines, line)
 	}
 

@@ -58,7 +58,7 @@ type Extension struct {
 	FollowClosed func(ctx context.Context, c record.Case) error
 	// Archive adds the module's documents to the archive of a case.
 	Archive func(ctx context.Context, c record.Case, a *Archive) error
-	// Publications returns the attachments that the module shows to the public, before Service.ApplyWithdrawals.
+	// Publications returns the attachments that the module shows to the public, before any is withdrawn.
 	Publications func(ctx context.Context, c record.Case) ([]Publication, error)
 	// NoticeText completes the recorded text of a notice for display and print.
 	NoticeText func(text string) string

@@ -86,7 +86,7 @@ func (s *Service) fileChild(ctx context.Context, call idempotency.Call, o proced
 	if a.Form, err = s.buildChildForm(ctx, o); err != nil {
 		return nil, err
 	}
-	return s.fileApplication(ctx, a)
+	return s.FileApplication(ctx, a)
 }
 
 // principalInActorPost returns the principal of the user by.User, limited to the post that by names (after a merger, in

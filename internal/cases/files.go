@@ -159,7 +159,7 @@ func (s *Service) CheckFileAccess(ctx context.Context, a record.Attachment) erro
 	}
 
 	withheld, err := s.withheldFiles(ctx, loaded, hidden, a)
-	if isAttachmentHidden(a, withheld, hidden) {
+	if IsAttachmentHidden(a, withheld, hidden) {
 		return procedure.ErrNotFound
 	}
 	return err

@@ -55,13 +55,13 @@ func (s *Service) fileOnce(ctx context.Context, call idempotency.Call, in CaseIn
 		if err != nil {
 			return nil, err
 		}
-		return s.fileApplication(ctx, Application{CaseInput: in, Call: call, Intake: intake, Filer: who})
+		return s.FileApplication(ctx, Application{CaseInput: in, Call: call, Intake: intake, Filer: who})
 	})
 }
 
-// fileApplication validates and stores an application, and retries after a concurrent change. The store
+// FileApplication validates and stores an application, and retries after a concurrent change. The store
 // assigns the case number.
-func (s *Service) fileApplication(ctx context.Context, a Application) (*record.Command, error) {
+func (s *Service) FileApplication(ctx context.Context, a Application) (*record.Command, error) {
 	return claims.WithClaims(ctx, s.Reader, func(ctx context.Context) (*record.Command, error) {
 		return s.fileDraftOnce(ctx, a)
 	})

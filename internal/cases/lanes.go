@@ -36,7 +36,7 @@ func (s *Service) loadSetValues(ctx context.Context, loaded Loaded, t record.Tas
 		delete(values, field)
 	}
 
-	reading := loaded.reading(ctx)
+	reading := loaded.Reading(ctx)
 	for field := range values {
 		reading.noteValue(field, own[field])
 	}

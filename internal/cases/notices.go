@@ -40,7 +40,7 @@ func (s *Service) NoticeViews(ctx context.Context, notices []record.Notice) ([]N
 	views := make([]NoticeView, 0, len(notices))
 	for _, n := range notices {
 		p, _ := s.Procedure(n.Kind)
-		n = s.displayedNotice(p, s.concealedNotice(ctx, n))
+		n = s.DisplayedNotice(p, s.concealedNotice(ctx, n))
 		v := NoticeView{
 			Notice:       n,
 			DistrictName: units[n.District].Name,
@@ -61,9 +61,9 @@ func (s *Service) NoticeViews(ctx context.Context, notices []record.Notice) ([]N
 	return views, nil
 }
 
-// displayedNotice returns n for display and print: its text completed by the extension's NoticeText, and
+// DisplayedNotice returns n for display and print: its text completed by the extension's NoticeText, and
 // its body laid out.
-func (s *Service) displayedNotice(p procedure.Procedure, n record.Notice) record.Notice {
+func (s *Service) DisplayedNotice(p procedure.Procedure, n record.Notice) record.Notice {
 	if complete := s.ExtensionOf(p).NoticeText; complete != nil {
 		n.Text, n.Body = complete(n.Text), n.Body.Map(complete)
 	}

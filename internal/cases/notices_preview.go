@@ -133,7 +133,7 @@ func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInp
 			body = blocks.Join(body, added.Body)
 		}
 
-		shown := s.displayedNotice(loaded.Proc, record.Notice{
+		shown := s.DisplayedNotice(loaded.Proc, record.Notice{
 			Case:     loaded.Case.Number,
 			District: loaded.Case.District,
 			Series:   notice.Series,

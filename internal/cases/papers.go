@@ -54,20 +54,20 @@ func (s *Service) NewFormAttachments(
 		}
 		if _, err := s.UsableFiles(ctx, []string{paper.ID}); procedure.AsError(err) != nil {
 			return nil, procedure.Invalidf("attachment.unknown",
-				"「%s」中部分文件不存在或非您本人上传，请删除后重新上传。", fieldTitle(p, paper.Field))
+				"「%s」中部分文件不存在或非您本人上传，请删除后重新上传。", FieldTitle(p, paper.Field))
 		} else if err != nil {
 			return nil, err
 		}
 		if a.Case != "" {
 			return nil, procedure.Invalidf("attachment.used", "「%s」中的「%s」已被使用，请删除后重新上传。",
-				fieldTitle(p, paper.Field), a.Name)
+				FieldTitle(p, paper.Field), a.Name)
 		}
 	}
 
 	return papers, nil
 }
 
-func fieldTitle(p procedure.Procedure, field string) string {
+func FieldTitle(p procedure.Procedure, field string) string {
 	titles, _ := p.Fields()
 	return cmp.Or(titles[field], field)
 }
@@ -91,41 +91,41 @@ func (s *Service) CopyFormAttachments(
 	return withDerivedFields(form, copies)
 }
 
-// isAttachmentHidden reports whether a's form field is in hidden or, if a belongs to no field, whether its
+// IsAttachmentHidden reports whether a's form field is in hidden or, if a belongs to no field, whether its
 // id is in withheld.
-func isAttachmentHidden(a record.Attachment, withheld, hidden []string) bool {
+func IsAttachmentHidden(a record.Attachment, withheld, hidden []string) bool {
 	if a.Field != "" {
 		return slices.Contains(hidden, a.Field)
 	}
 	return slices.Contains(withheld, a.ID)
 }
 
-// filterEventAttachments removes the attachments that the user may not read from events, in place, and returns
+// FilterEventAttachments removes the attachments that the user may not read from events, in place, and returns
 // the readable ones.
-func (s *Service) filterEventAttachments(
+func (s *Service) FilterEventAttachments(
 	ctx context.Context, loaded Loaded, events []procedure.Event, hidden []string,
 ) ([]record.Attachment, error) {
 	var ids, withheld []string
 	for _, e := range events {
-		ids, withheld = append(ids, e.Files...), append(withheld, loaded.withheldEventFiles(e, hidden)...)
+		ids, withheld = append(ids, e.Files...), append(withheld, loaded.WithheldEventFiles(e, hidden)...)
 	}
 	files, err := s.LoadAttachments(ctx, ids)
 	if err != nil {
 		return nil, err
 	}
 
-	files = slices.DeleteFunc(files, func(a record.Attachment) bool { return isAttachmentHidden(a, withheld, hidden) })
+	files = slices.DeleteFunc(files, func(a record.Attachment) bool { return IsAttachmentHidden(a, withheld, hidden) })
 	for i := 0; len(hidden) > 0 && i < len(events); i++ { // for a reader of everything, an event stays as it was hashed
 		events[i].Files = slices.DeleteFunc(slices.Clone(events[i].Files), func(id string) bool {
-			return len(pickAttachments(files, id)) == 0
+			return len(PickAttachments(files, id)) == 0
 		})
 	}
 
 	return files, s.markWrongFiles(ctx, loaded.Case.Number, files)
 }
 
-// pickAttachments returns the files that have the given ids, in the order of ids. It skips unknown ids.
-func pickAttachments(files []record.Attachment, ids ...string) (found []record.Attachment) {
+// PickAttachments returns the files that have the given ids, in the order of ids. It skips unknown ids.
+func PickAttachments(files []record.Attachment, ids ...string) (found []record.Attachment) {
 	for _, id := range ids {
 		if i := slices.IndexFunc(files, func(a record.Attachment) bool { return a.ID == id }); i >= 0 {
 			found = append(found, files[i])

@@ -47,7 +47,7 @@ func (s *Service) loadPayoutForm(ctx context.Context, loaded Loaded, t record.Ta
 	}
 
 	f, err = s.newPayoutForm(ctx, loaded, t, form, hidden)
-	f.reading = loaded.reading(ctx)
+	f.reading = loaded.Reading(ctx)
 	return f, err
 }
 

@@ -53,7 +53,7 @@ type payoutReader struct {
 	Loaded
 	events []procedure.Event // see listTransfers
 	hidden []string
-	noted  reading
+	noted  Reading
 	filter payments.Filter
 }
 
@@ -76,7 +76,7 @@ func (s *Service) readPayouts(ctx context.Context, r payoutReader) (all []payout
 
 	for _, tr := range transfers {
 		var isPrivate bool
-		tr.today.reading = reading{private: r.noted.private, note: func() { isPrivate = true }}
+		tr.today.reading = Reading{private: r.noted.private, note: func() { isPrivate = true }}
 		rows := r.describe(tr.transfer, tr.today)
 		if tr.state == payments.Due && len(rows) > 0 { // a task that pays several units has no returned transfer
 			r.addObstacles(&rows[0], tr, transfers)
@@ -214,7 +214,7 @@ func (r payoutReader) findRefusal(due taskTransfer, all []taskTransfer) (returne
 // readRecipient returns the recipient of a transfer in full, so that a comparison is the same for every reader. It
 // must not be shown.
 func (r payoutReader) readRecipient(tr taskTransfer) payments.Row {
-	tr.today.Hidden, tr.today.reading = nil, reading{note: func() {}}
+	tr.today.Hidden, tr.today.reading = nil, Reading{note: func() {}}
 	stage, _ := r.Proc.Stage(tr.task.Stage)
 	form := r.formAt(tr.transfer, tr.inForce, tr.today)
 	if tr.entered != nil {
@@ -276,7 +276,7 @@ func (r payoutReader) addSum(p *payout, tr transfer, today payoutForm) {
 
 // addVoucher adds the proof of a transfer that has been made.
 func (r payoutReader) addVoucher(p *payout, tr transfer, form payoutForm) {
-	p.files, p.withheld = tr.proof.Files, r.withheldEventFiles(tr.proof, r.hidden)
+	p.files, p.withheld = tr.proof.Files, r.WithheldEventFiles(tr.proof, r.hidden)
 	if tr.nth > 1 {
 		p.Voucher = tr.proof.Note
 		return
@@ -298,7 +298,7 @@ func (r payoutReader) addVoucher(p *payout, tr transfer, form payoutForm) {
 			})
 			kept := slicex.Filter(p.files, func(id string) bool { return !slices.Contains(opinion.WrongFiles, id) })
 			p.files = append(kept, right.Files...)
-			p.withheld = slices.Concat(p.withheld, r.withheldEventFiles(right, r.hidden))
+			p.withheld = slices.Concat(p.withheld, r.WithheldEventFiles(right, r.hidden))
 		}
 	}
 }
@@ -320,7 +320,7 @@ func (s *Service) withVouchers(ctx context.Context, all []payout) ([]payments.Ro
 	return slicex.Map(all, func(p payout) payments.Row {
 		names := slicex.FilterMap(p.files, func(id string) (string, bool) {
 			file, exists := files[id]
-			return file.Name, exists && !isAttachmentHidden(file, p.withheld, p.hidden)
+			return file.Name, exists && !IsAttachmentHidden(file, p.withheld, p.hidden)
 		})
 		p.Voucher = cmp.Or(p.Voucher, strings.Join(names, "、"))
 		return p.Row

@@ -173,7 +173,7 @@ func (s *Service) Preparation(ctx context.Context, id string) (*PreparationView,
 		if err != nil {
 			return nil, err
 		}
-		loaded.reading(ctx).noteForm(p.Content.Form)
+		loaded.Reading(ctx).NoteForm(p.Content.Form)
 	}
 	return s.preparationView(ctx, p)
 }

@@ -196,7 +196,7 @@ func (s *Service) PreparingDetail(ctx context.Context, task string) (*CaseDetail
 
 	p, err := s.findReadablePreparation(ctx, preparationID(task))
 	if err == nil && p.State != record.PreparationSubmitted {
-		loaded.reading(ctx).noteForm(p.Content.Form)
+		loaded.Reading(ctx).NoteForm(p.Content.Form)
 		v.Preparation, err = s.preparationView(ctx, p)
 		return d, err
 	} else if err != nil && procedure.AsError(err) == nil {
@@ -335,7 +335,7 @@ func (s *Service) loadPreparedAnswer(ctx context.Context, loaded Loaded, t recor
 		}
 	}
 
-	loaded.reading(ctx).noteForm(p.Content.Form)
+	loaded.Reading(ctx).NoteForm(p.Content.Form)
 	return s.preparationView(ctx, p)
 }
 

@@ -171,7 +171,7 @@ func (s *Service) startPrepared(ctx context.Context, call idempotency.Call, in C
 			return nil, err
 		}
 		setPreparer(&who.Actor, p)
-		return s.fileApplication(ctx, Application{CaseInput: in, Call: call, Intake: intake, Filer: who})
+		return s.FileApplication(ctx, Application{CaseInput: in, Call: call, Intake: intake, Filer: who})
 	})
 	if errors.Is(err, ErrKeyReused) && p.State == record.PreparationSubmitted {
 		err = errSubmitted(p)

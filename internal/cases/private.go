@@ -202,7 +202,7 @@ func (s *Service) filterFiling(ctx context.Context, loaded Loaded, v FilingView,
 	}
 
 	v.Attachments = slices.DeleteFunc(slices.Clone(v.Attachments), func(a record.Attachment) bool {
-		return isAttachmentHidden(a, withheld, hidden)
+		return IsAttachmentHidden(a, withheld, hidden)
 	})
 	v.Form, v.FormHash = hashedWithoutNames(v.Form, v.FormHash, loaded.withheld.Names)
 	v.Versions = versionsWithoutNames(v.Versions, loaded.withheld.Names)
@@ -219,7 +219,7 @@ func (s *Service) filterFiling(ctx context.Context, loaded Loaded, v FilingView,
 		filtered.Schema, err = schemaWithout(v.Schema, wholly)
 	}
 
-	loaded.reading(ctx).noteFiling(filtered)
+	loaded.Reading(ctx).noteFiling(filtered)
 	return filtered, err
 }
 
@@ -275,9 +275,9 @@ func schemaWithout(schema json.RawMessage, fields []string) (json.RawMessage, er
 	})
 }
 
-// withheldEventFiles returns the attachments of a correction of a hidden field, or of an answer whose stage asks for
+// WithheldEventFiles returns the attachments of a correction of a hidden field, or of an answer whose stage asks for
 // one, such as the report on the offers. It also returns those of a withheld opinion.
-func (loaded Loaded) withheldEventFiles(e procedure.Event, hidden []string) []string {
+func (loaded Loaded) WithheldEventFiles(e procedure.Event, hidden []string) []string {
 	if loaded.withholdsFiles(e) {
 		return e.Files
 	}
@@ -325,7 +325,7 @@ func (s *Service) withheldFiles(
 		loaded.Tasks, err = s.addNamedTasks(ctx, loaded, events)
 	}
 	for _, e := range events {
-		ids = append(ids, loaded.withheldEventFiles(e, hidden)...)
+		ids = append(ids, loaded.WithheldEventFiles(e, hidden)...)
 	}
 	return ids, err
 }

@@ -103,8 +103,8 @@ func TestFilesAreHiddenWithTheFieldsThatTheyProve(t *testing.T) {
 	} {
 		e := eventWithData(t, c.kind, c.payload)
 		e.Files = []string{"scan"}
-		require.Equal(t, c.hidden, len(s.withheldEventFiles(e, []string{"phone"})) > 0, "row %d", i)
-		require.Empty(t, s.withheldEventFiles(e, nil), "row %d", i)
+		require.Equal(t, c.hidden, len(s.WithheldEventFiles(e, []string{"phone"})) > 0, "row %d", i)
+		require.Empty(t, s.WithheldEventFiles(e, nil), "row %d", i)
 	}
 }
 

@@ -10,7 +10,7 @@ import (
 type ReadableForm struct {
 	Hidden  []string // the fields that it may not read
 	values  map[string]json.RawMessage
-	reading reading
+	reading Reading
 }
 
 // Show returns the value of a field for the user to see, or nil. It notes the reading of a private value.
@@ -25,7 +25,7 @@ func (s *Service) ReadableForm(ctx context.Context, number string) (ReadableForm
 	if err != nil {
 		return ReadableForm{}, err
 	}
-	form := ReadableForm{reading: loaded.reading(ctx)}
+	form := ReadableForm{reading: loaded.Reading(ctx)}
 	if form.Hidden, err = loaded.HiddenFields(); err != nil {
 		return ReadableForm{}, err
 	}

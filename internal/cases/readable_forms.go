@@ -93,7 +93,7 @@ func (r *formReader) showAll(ctx context.Context, list []record.Case) (map[strin
 			return nil, fmt.Errorf("the application of %s: %w", loaded.Case.Number, err)
 		}
 
-		newReading(ctx, loaded.Case, batch.private[loaded.Case.Number]).noteForm(shown.Values)
+		newReading(ctx, loaded.Case, batch.private[loaded.Case.Number]).NoteForm(shown.Values)
 		if shown.Replies, err = r.service.loadReplies(ctx, loaded); err != nil {
 			return nil, err
 		}

@@ -42,42 +42,42 @@ func describeReading(who *access.Principal, kase record.Case, what string) recor
 	return record.AuditEntry{What: what, Thing: kase.Number, Name: kase.Title, Area: who.Units()[kase.Unit].Path}
 }
 
-// reading notes the private values of one case that a response shows. Its zero value notes nothing.
-type reading struct {
+// Reading notes the private values of one case that a response shows. Its zero value notes nothing.
+type Reading struct {
 	private map[string][]string // see procedure.Private
 	note    func()
 }
 
-func newReading(ctx context.Context, kase record.Case, private map[string][]string) reading {
-	return reading{private: private, note: func() { NoteReading(ctx, kase, ReadsPrivateFields) }}
+func newReading(ctx context.Context, kase record.Case, private map[string][]string) Reading {
+	return Reading{private: private, note: func() { NoteReading(ctx, kase, ReadsPrivateFields) }}
 }
 
-// reading returns what notes the case's private values for the request of ctx.
-func (loaded Loaded) reading(ctx context.Context) reading {
+// Reading returns what notes the case's private values for the request of ctx.
+func (loaded Loaded) Reading(ctx context.Context) Reading {
 	private, _ := loaded.Proc.Private() // a layout that cannot be read fails hiddenFields
 	return newReading(ctx, loaded.Case, private)
 }
 
-func (r reading) isPrivate(field string) bool {
+func (r Reading) isPrivate(field string) bool {
 	_, isPrivate := r.private[field]
 	return isPrivate
 }
 
 // noteFields notes fields that are shown with a value.
-func (r reading) noteFields(fields ...string) {
+func (r Reading) noteFields(fields ...string) {
 	if slices.ContainsFunc(fields, r.isPrivate) {
 		r.note()
 	}
 }
 
-func (r reading) noteValue(field string, value json.RawMessage) {
+func (r Reading) noteValue(field string, value json.RawMessage) {
 	if hasValue(value) {
 		r.noteFields(field)
 	}
 }
 
-// noteForm reports whether a form has a private value.
-func (r reading) noteForm(form json.RawMessage) bool {
+// NoteForm reports whether a form has a private value.
+func (r Reading) NoteForm(form json.RawMessage) bool {
 	if len(r.private) == 0 || len(form) == 0 {
 		return false
 	}
@@ -92,24 +92,24 @@ func (r reading) noteForm(form json.RawMessage) bool {
 }
 
 // noteFiling notes a form and its earlier versions.
-func (r reading) noteFiling(filing FilingView) {
-	if r.noteForm(filing.Form) {
+func (r Reading) noteFiling(filing FilingView) {
+	if r.NoteForm(filing.Form) {
 		return
 	}
 	for _, version := range filing.Versions {
-		if r.noteForm(version.Form) {
+		if r.NoteForm(version.Form) {
 			return
 		}
 	}
 }
 
-func (r reading) noteChanges(changes []procedure.ChangedValue) {
+func (r Reading) noteChanges(changes []procedure.ChangedValue) {
 	for _, change := range changes {
 		r.noteFields(change.Field)
 	}
 }
 
-func (r reading) noteCorrections(view CorrectionsView) {
+func (r Reading) noteCorrections(view CorrectionsView) {
 	for _, made := range view.Made {
 		r.noteChanges(made.Changes)
 	}
@@ -119,17 +119,17 @@ func (r reading) noteCorrections(view CorrectionsView) {
 }
 
 // noteEvent notes the form and the changes of an event, and the facts with which a case has started.
-func (r reading) noteEvent(line EventView) {
-	r.noteForm(line.Fields)
+func (r Reading) noteEvent(line EventView) {
+	r.NoteForm(line.Fields)
 	r.noteChanges(line.Changes)
 
 	if line.Type == procedure.CaseStarted && len(r.private) > 0 {
-		r.noteForm(decodeFields(decodeFields(line.Data)["filing"])["facts"])
+		r.NoteForm(decodeFields(decodeFields(line.Data)["filing"])["facts"])
 	}
 }
 
 // noteTaken notes the values that the form of a child case takes from this case.
-func (r reading) noteTaken(prefill procedure.Prefill, child json.RawMessage) {
+func (r Reading) noteTaken(prefill procedure.Prefill, child json.RawMessage) {
 	values := decodeFields(child)
 	for field, ours := range prefill.Take {
 		r.noteValue(ours, values[field])

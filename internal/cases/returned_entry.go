@@ -80,7 +80,7 @@ func (s *Service) loadReturnedFields(ctx context.Context, loaded Loaded, t recor
 	isReadable := func(field string) bool { return !slices.Contains(hidden, field) }
 	fields := slicex.Filter(loaded.Proc.Writable(t.Stage), isReadable)
 	form, err := copyFields(withoutNames(stored, loaded.withheld.Names), json.RawMessage("{}"), fields)
-	loaded.reading(ctx).noteForm(form)
+	loaded.Reading(ctx).NoteForm(form)
 	return form, err
 }
 

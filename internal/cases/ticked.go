@@ -36,9 +36,9 @@ func (s *Service) OfferedLists(ctx context.Context, p procedure.Procedure) (noti
 	return notices, HasPayments(p), nil
 }
 
-// visitTicked calls visit once for each case of a designed procedure that the session sees. visit returns the reasons
+// VisitTicked calls visit once for each case of a designed procedure that the session sees. visit returns the reasons
 // for which it leaves out the case or a part of it. The other cases are left out too.
-func (s *Service) visitTicked(
+func (s *Service) VisitTicked(
 	ctx context.Context, numbers []string, visit func(Loaded) (reasons []string, _ error),
 ) ([]LeftOut, error) {
 	if len(numbers) > MaxTicked {
@@ -74,8 +74,8 @@ func (s *Service) visitTicked(
 	return left, nil
 }
 
-// describeEarlyEnd returns the state of a case that has ended without being completed, and otherwise "".
-func (loaded Loaded) describeEarlyEnd() string {
+// DescribeEarlyEnd returns the state of a case that has ended without being completed, and otherwise "".
+func (loaded Loaded) DescribeEarlyEnd() string {
 	c := loaded.Case
 	if c.State.Open() || c.State == procedure.Completed {
 		return ""

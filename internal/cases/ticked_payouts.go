@@ -19,7 +19,7 @@ import (
 // which the payer is warned.
 func (s *Service) ListPayouts(ctx context.Context, numbers []string) ([]payments.Row, []LeftOut, error) {
 	var listed []payout
-	left, err := s.visitTicked(ctx, numbers, func(loaded Loaded) (reasons []string, _ error) {
+	left, err := s.VisitTicked(ctx, numbers, func(loaded Loaded) (reasons []string, _ error) {
 		all, err := s.readPayoutsOfCase(ctx, loaded)
 		if err != nil || len(all) == 0 {
 			return []string{loaded.explainNoPayment()}, err
@@ -49,7 +49,7 @@ func (s *Service) ListPayouts(ctx context.Context, numbers []string) ([]payments
 // readPayoutsOfCase returns the rows of a case with the remarks on the whole case. A payment of zero that has been
 // recorded has no row.
 func (s *Service) readPayoutsOfCase(ctx context.Context, loaded Loaded) (_ []payout, err error) {
-	reader := payoutReader{Loaded: loaded, noted: loaded.reading(ctx)}
+	reader := payoutReader{Loaded: loaded, noted: loaded.Reading(ctx)}
 	if reader.events, err = s.loadMoneyEvents(ctx, loaded.Case); err != nil {
 		return nil, err
 	}
@@ -63,7 +63,7 @@ func (s *Service) readPayoutsOfCase(ctx context.Context, loaded Loaded) (_ []pay
 
 	warned, err := s.Lists.WarnedPaymentsOf(ctx, []string{loaded.Case.Number})
 	return slicex.FilterMap(all, func(p payout) (payout, bool) {
-		if ended := loaded.describeEarlyEnd(); ended != "" && p.stopped == "" {
+		if ended := loaded.DescribeEarlyEnd(); ended != "" && p.stopped == "" {
 			p.Notes = append(p.Notes, ended)
 		}
 		for _, payment := range warned[loaded.Case.Number] {
@@ -85,7 +85,7 @@ func (loaded Loaded) explainNoPayment() string {
 	case loaded.Case.State.Open():
 		return "尚未到付款环节"
 	}
-	return cmp.Or(loaded.describeEarlyEnd(), "办件已办结") + "，没有付款"
+	return cmp.Or(loaded.DescribeEarlyEnd(), "办件已办结") + "，没有付款"
 }
 
 // explainUnpayable returns why a due payment must not be made from a list, or "".

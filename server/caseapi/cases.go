@@ -206,7 +206,7 @@ func (s *Service) verifyCase(ctx context.Context, in *rest.CasePath) (*rest.Repl
 
 // listArchiveParts lists the parts of a case's archive, such as its attachments and notices.
 func (s *Service) listArchiveParts(ctx context.Context, in *rest.CasePath) (*rest.Reply[[]cases.ArchivePart], error) {
-	return rest.ReplyOf(s.Cases.Archive(ctx, in.Number))
+	return rest.ReplyOf(s.caseDocuments().Archive(ctx, in.Number))
 }
 
 func (s *Service) listTasks(ctx context.Context, in *tasksInput) (*rest.Reply[*record.Page[cases.TaskRow]], error) {

@@ -11,6 +11,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/cases/caseforms"
+	"gongzhi/internal/cases/documents"
 	"gongzhi/internal/document"
 	"gongzhi/internal/document/noticedoc"
 	"gongzhi/internal/platform/urlpath"
@@ -75,7 +76,7 @@ func (s *Service) documentKinds() []document.Kind {
 
 // DocumentList lists documents.
 type DocumentList struct {
-	Items []cases.DocumentView `json:"items"`
+	Items []documents.DocumentView `json:"items"`
 }
 
 // CasesQuery names the cases whose documents are wanted.
@@ -101,9 +102,9 @@ func (s *Service) listCaseDocuments(ctx context.Context, in *rest.CasePath) (*re
 }
 
 func (s *Service) listDocuments(ctx context.Context, in *CasesQuery) (*rest.Reply[DocumentList], error) {
-	list := DocumentList{Items: []cases.DocumentView{}}
+	list := DocumentList{Items: []documents.DocumentView{}}
 	for _, number := range in.numbers() {
-		views, err := s.Cases.Documents(ctx, number)
+		views, err := s.caseDocuments().List(ctx, number)
 		if err != nil {
 			return nil, err
 		}
@@ -120,7 +121,7 @@ func (s *Service) fillDocuments(ctx context.Context, in *documentInput) (*docume
 		key, value, _ := strings.Cut(pair, "=")
 		filter[key] = value
 	}
-	return s.Cases.FillDocuments(ctx, in.Kind, cases.DocumentChoice{
+	return s.caseDocuments().Fill(ctx, in.Kind, documents.DocumentChoice{
 		Cases:   in.numbers(),
 		IDs:     in.IDs,
 		Current: in.Current,
@@ -166,4 +167,8 @@ func streamDocument(mediaType, header, value string, write func(io.Writer) error
 			}
 		},
 	}
+}
+
+func (s *Service) caseDocuments() documents.Service {
+	return documents.New(s.Cases, s.Cases.Reader, s.Cases.Definitions, s.Cases.Blobs, s.Cases.DocumentKinds)
 }

@@ -67,7 +67,7 @@ func (s *Service) exportCase(ctx context.Context, in *rest.CaseBody[ExportInput]
 		}
 	}()
 
-	parts, err := s.Cases.Archive(ctx, in.Number)
+	parts, err := s.caseDocuments().Archive(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}

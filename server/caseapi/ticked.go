@@ -40,7 +40,7 @@ type NoticeList struct {
 }
 
 func (s *Service) previewNoticeList(ctx context.Context, in *rest.Body[TickedCases]) (*rest.Reply[NoticeList], error) {
-	file, left, err := s.Cases.FillNoticeList(ctx, in.Body.Cases, s.Proxies.Origin(ctx, s.PublicURL))
+	file, left, err := s.caseDocuments().FillNoticeList(ctx, in.Body.Cases, s.Proxies.Origin(ctx, s.PublicURL))
 	if err != nil {
 		return nil, err
 	}
@@ -53,7 +53,7 @@ func (s *Service) previewNoticeList(ctx context.Context, in *rest.Body[TickedCas
 }
 
 func (s *Service) downloadNoticeList(ctx context.Context, in *rest.Body[TickedCases]) (*rest.Stream, error) {
-	file, _, err := s.Cases.FillNoticeList(ctx, in.Body.Cases, s.Proxies.Origin(ctx, s.PublicURL))
+	file, _, err := s.caseDocuments().FillNoticeList(ctx, in.Body.Cases, s.Proxies.Origin(ctx, s.PublicURL))
 	if err == nil && file == nil {
 		err = procedure.Conflictf("document.not_yet", "所选办件均没有可列入名单的公示。")
 	}

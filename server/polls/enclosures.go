@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/publicfiles"
 	"gongzhi/internal/platform/urlpath"
 	"gongzhi/internal/polls"
 	"gongzhi/internal/polls/ballot"
@@ -82,7 +83,7 @@ func (h *Handlers) loadPublicFiles(
 	if err != nil {
 		return nil, nil, err
 	}
-	return h.Cases.ApplyWithdrawals(ctx, files)
+	return publicfiles.NewFollower(h.Cases, h.Cases.Reader).ApplyWithdrawals(ctx, files)
 }
 
 // listPublications returns the files that the notices of a vote enclose. The plan and the accounts are required.

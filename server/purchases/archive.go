@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/documents"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/purchases"
 	"gongzhi/internal/record"
@@ -320,7 +321,8 @@ func (s *Service) archiveRemedies(ctx context.Context, c record.Case, list *case
 			Content: textFile(lines...),
 		})
 
-		own, err := s.Cases.Archive(ctx, child.Number)
+		papers := documents.New(s.Cases, s.Cases.Reader, s.Cases.Definitions, s.Cases.Blobs, s.Cases.DocumentKinds)
+		own, err := papers.Archive(ctx, child.Number)
 		if err != nil {
 			return err
 		}

@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/documents"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/slicex"
 )
@@ -40,7 +40,7 @@ func (c *Case) SamplePapers() {
 // CheckPapers: every document that somebody finds listed is filled completely, or is refused because it waits for an
 // act that has not happened. One that only the auditor finds listed is refused.
 func (c *Case) CheckPapers(by *Actor) {
-	var own, all struct{ Items []cases.DocumentView }
+	var own, all struct{ Items []documents.DocumentView }
 	r := by.Get("/cases/" + c.Number + "/documents")
 	if !r.OK() { // he does not see the case
 		return
@@ -68,7 +68,7 @@ func (c *Case) CheckPapers(by *Actor) {
 
 	for _, d := range all.Items {
 		if d.At.IsZero() ||
-			slices.ContainsFunc(own.Items, func(o cases.DocumentView) bool { return o.Kind == d.Kind }) {
+			slices.ContainsFunc(own.Items, func(o documents.DocumentView) bool { return o.Kind == d.Kind }) {
 			continue
 		}
 		if r := DownloadPapers(by, d); r.OK() {
@@ -78,13 +78,13 @@ func (c *Case) CheckPapers(by *Actor) {
 }
 
 // DownloadPapers downloads some documents of one case and one kind as one Word file.
-func DownloadPapers(by *Actor, papers ...cases.DocumentView) *Response {
+func DownloadPapers(by *Actor, papers ...documents.DocumentView) *Response {
 	query := url.Values{"case": {papers[0].Case}}
 	if papers[0].Kind == "approval" {
 		query.Set("filter", "deadlines=true")
 	}
 	if papers[0].ID != "" {
-		query.Set("id", strings.Join(slicex.Map(papers, func(d cases.DocumentView) string { return d.ID }), ","))
+		query.Set("id", strings.Join(slicex.Map(papers, func(d documents.DocumentView) string { return d.ID }), ","))
 	}
 	return by.Get("/documents/" + papers[0].Kind + "/docx?" + query.Encode())
 }

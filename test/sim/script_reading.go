@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/documents"
 	"gongzhi/internal/document/documenttest"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/procedure"
@@ -32,7 +33,7 @@ func TaskAs(c *Case, by *Actor, stage string) (found cases.TaskView) {
 
 // ApprovalText returns the text of a case's approval form as somebody downloads it.
 func ApprovalText(c *Case, by *Actor) string {
-	return WordText(DownloadPapers(by, cases.DocumentView{Case: c.Number, Kind: "approval"}).Must().Body)
+	return WordText(DownloadPapers(by, documents.DocumentView{Case: c.Number, Kind: "approval"}).Must().Body)
 }
 
 // CopyReasons returns the unit and the reason of each copy that a case has sent.

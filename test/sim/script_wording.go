@@ -12,7 +12,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/documents"
 	"gongzhi/internal/procedure"
 )
 
@@ -130,7 +130,7 @@ func resultsOf(t *testing.T, w *World, db *sql.DB) []string {
 // papersOf returns the text of each document of a case that the auditor or its applicant can download.
 func papersOf(c *Case) (texts []string) {
 	for _, by := range append(c.W.Holders(c.Case.Unit, c.Case.InitiatorRole), c.W.Auditor) {
-		var listed struct{ Items []cases.DocumentView }
+		var listed struct{ Items []documents.DocumentView }
 		if r := by.Get("/cases/" + c.Number + "/documents"); r.OK() {
 			r.Into(&listed)
 		}

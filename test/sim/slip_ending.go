@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/documents"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
 	"gongzhi/internal/record"
@@ -71,9 +72,9 @@ func (w *World) ReadPage(number string) (page cases.CaseDetail) {
 
 // readDocuments returns the sentences of a case's documents by kind, without the notices with the ids in replaced.
 func (w *World) readDocuments(c caseState, replaced []string) map[string][]string {
-	var listed struct{ Items []cases.DocumentView }
+	var listed struct{ Items []documents.DocumentView }
 	w.Auditor.Get("/cases/" + c.Number + "/documents").Into(&listed)
-	byKind := map[string][]cases.DocumentView{}
+	byKind := map[string][]documents.DocumentView{}
 	for _, d := range listed.Items {
 		if !d.At.IsZero() && !slices.Contains(replaced, c.Number+"."+d.ID) {
 			byKind[d.Kind] = append(byKind[d.Kind], d)

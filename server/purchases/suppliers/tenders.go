@@ -10,6 +10,7 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases/damage"
+	"gongzhi/internal/cases/publicfiles"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/purchases"
 	"gongzhi/internal/purchases/bidding"
@@ -251,7 +252,7 @@ func (s *Service) findTender(ctx context.Context, number string) (v tenderView, 
 	if err != nil {
 		return v, err
 	}
-	v.Papers, v.Withdrawals, err = s.Cases.ApplyWithdrawals(ctx, papers)
+	v.Papers, v.Withdrawals, err = publicfiles.NewFollower(s.Cases, s.Cases.Reader).ApplyWithdrawals(ctx, papers)
 	return v, err
 }
 

@@ -7,7 +7,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
-	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/documents"
 	"gongzhi/internal/document"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/purchases"
@@ -68,7 +68,7 @@ func (s *Service) draftDocument(
 		Opinion: in.Body.Opinion,
 	})
 
-	file, err := s.Cases.FillDocuments(ctx, in.Body.Kind, cases.DocumentChoice{
+	file, err := s.caseDocuments().Fill(ctx, in.Body.Kind, documents.DocumentChoice{
 		Cases:   []string{in.Number},
 		Current: true,
 	})
@@ -140,4 +140,8 @@ func (s *Service) LoadRemedy(ctx context.Context, c record.Case) (*purchases.Rem
 	}
 	d, err := dossier(ctx, c.Number, purchases.Unsent{})
 	return d.Remedy, err
+}
+
+func (s *Service) caseDocuments() documents.Service {
+	return documents.New(s.Cases, s.Cases.Reader, s.Cases.Definitions, s.Cases.Blobs, s.Cases.DocumentKinds)
 }

@@ -10,6 +10,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/publicfiles"
 	"gongzhi/internal/purchases"
 	"gongzhi/internal/record"
 )
@@ -65,7 +66,7 @@ func (s *Service) PublicFiles(
 	if err != nil {
 		return nil, nil, err
 	}
-	return s.Cases.ApplyWithdrawals(ctx, files)
+	return publicfiles.NewFollower(s.Cases, s.Cases.Reader).ApplyWithdrawals(ctx, files)
 }
 
 // NoticeFilePath returns the public path of a file that a notice has published.

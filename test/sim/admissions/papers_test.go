@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/documents"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/slicex"
 	"gongzhi/test/sim"
@@ -20,9 +20,9 @@ const (
 
 // listPaperTitles returns the titles of the existing documents that somebody finds, apart from those of every case.
 func listPaperTitles(by *sim.Actor, c *sim.Case) []string {
-	var listed struct{ Items []cases.DocumentView }
+	var listed struct{ Items []documents.DocumentView }
 	by.Get("/cases/" + c.Number + "/documents").Must().Into(&listed)
-	return slicex.FilterMap(listed.Items, func(d cases.DocumentView) (string, bool) {
+	return slicex.FilterMap(listed.Items, func(d documents.DocumentView) (string, bool) {
 		return d.Title, !d.At.IsZero() && d.Kind != "approval" && d.Kind != "notice"
 	})
 }

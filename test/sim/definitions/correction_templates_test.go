@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/documents"
 	"gongzhi/internal/procedure"
 	"gongzhi/rules/identity"
 	"gongzhi/test/sim"
@@ -159,7 +160,7 @@ func TestACopyThatQuotesAWrongValueIsSentAgain(t *testing.T) {
 		require.Len(t, copies(), 4, "a closed case corrects it too")
 		require.Equal(t, copies()[1].Value.Copy, copies()[3].Value.Corrects)
 		form := sim.WordText(
-			sim.DownloadPapers(w.Auditor, cases.DocumentView{Case: c.Number, Kind: "approval"}).Must().Body,
+			sim.DownloadPapers(w.Auditor, documents.DocumentView{Case: c.Number, Kind: "approval"}).Must().Body,
 		)
 		require.Equal(t, 1, strings.Count(form, "室开会"))
 		require.Regexp(t, "请到203 ?室开会", form)

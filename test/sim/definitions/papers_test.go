@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/documents"
 	"gongzhi/internal/procedure"
 	"gongzhi/server/caseapi"
 	"gongzhi/server/residents"
@@ -196,7 +197,8 @@ func TestAnIssuedDocumentStaysAsItWasAndReachesOnlyItsReaders(t *testing.T) {
 
 		var list caseapi.DocumentList
 		r.office.Get("/cases/" + c.Number + "/documents").Into(&list)
-		memo := list.Items[slices.IndexFunc(list.Items, func(d cases.DocumentView) bool { return d.Title == "内部通报" })]
+		isMemo := func(d documents.DocumentView) bool { return d.Title == "内部通报" }
+		memo := list.Items[slices.IndexFunc(list.Items, isMemo)]
 		require.Equal(t, http.StatusNotFound, fetch(code, memo.ID).Status)
 	})
 }

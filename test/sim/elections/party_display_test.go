@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/documents"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/slicex"
@@ -131,9 +132,9 @@ func TestParty_TheStreetsLettersAndNoticesBearTheirTrueDays(t *testing.T) {
 		require.Equal(t, today.AddDays(-5), sim.OpenTask(p.Case, "approval").Reached, "no earlier than the meeting")
 		answerOn(3, "approval", procedure.Agree, sim.Reply{})
 
-		var papers struct{ Items []cases.DocumentView }
+		var papers struct{ Items []documents.DocumentView }
 		p.Street.Get("/cases/" + p.Number + "/documents").Into(&papers)
-		letters := slicex.FilterMap(papers.Items, func(d cases.DocumentView) (calendar.Date, bool) {
+		letters := slicex.FilterMap(papers.Items, func(d documents.DocumentView) (calendar.Date, bool) {
 			return calendar.DateOf(d.At), d.Kind == "party.reply"
 		})
 		require.ElementsMatch(t, []calendar.Date{today.AddDays(-40), today.AddDays(-30), today.AddDays(-3)}, letters)

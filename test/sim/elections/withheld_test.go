@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/documents"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/slicex"
 	"gongzhi/test/sim"
@@ -40,7 +41,7 @@ func routesShowing(t *testing.T, c *sim.Case, by *sim.Actor, text string) (route
 		shown[path] = string(by.Get(path).Body)
 	}
 
-	var papers struct{ Items []cases.DocumentView }
+	var papers struct{ Items []documents.DocumentView }
 	by.Get(page + "/documents").Into(&papers)
 	for _, paper := range papers.Items {
 		if r := sim.DownloadPapers(by, paper); r.OK() {

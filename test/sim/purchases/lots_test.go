@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/publicfiles"
 	"gongzhi/internal/procedure"
 	"gongzhi/server/purchases/tenders"
 	"gongzhi/test/sim"
@@ -74,7 +74,7 @@ func TestAWithdrawnDocumentLeavesThePagesOfAllLots(t *testing.T) {
 		script.announce(sim.Object{"lots": twoLots()})
 		_, lots := script.lots()
 		path := "/cases/" + script.C.Number + "/public-files"
-		var files, copies []cases.PublishedFile
+		var files, copies []publicfiles.PublishedFile
 		script.Clerk().Get(path).Into(&files)
 		script.Clerk().Get("/cases/" + lots[1].Number + "/public-files").Into(&copies)
 		visitor, page := script.W.Stranger("visitor"), "//gys/cg/"+lots[1].Number

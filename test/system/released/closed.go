@@ -12,6 +12,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/app/demo"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/documents"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/catalog"
@@ -64,10 +65,10 @@ func closeOne(t *testing.T, w *systemtest.Town, all []record.Case) record.Case {
 // printDocuments downloads each document that a case has issued. Every case has at least its approval form.
 func printDocuments(t *testing.T, w *systemtest.Town, number string) {
 	auditor := w.As(t, "audit.dou")
-	var listed record.Page[cases.DocumentView]
+	var listed record.Page[documents.DocumentView]
 	auditor.Get(t, "/cases/"+number+"/documents", &listed)
 
-	issued := slices.DeleteFunc(listed.Items, func(d cases.DocumentView) bool { return d.At.IsZero() })
+	issued := slices.DeleteFunc(listed.Items, func(d documents.DocumentView) bool { return d.At.IsZero() })
 	require.NotEmpty(t, issued)
 	for _, d := range issued {
 		query := url.Values{"case": {d.Case}, "id": {d.ID}}

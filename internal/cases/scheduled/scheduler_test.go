@@ -1,14 +1,16 @@
-package cases
+package scheduled
 
 import (
 	"context"
 	"encoding/json"
 	"errors"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
 	"gongzhi/internal/record"
@@ -44,11 +46,33 @@ func TestTheUnitsOfASchedule(t *testing.T) {
 
 // scheduleLog has the versions of a definition, and notes for which units the scheduler wants to file.
 type scheduleLog struct {
-	Reader
-	versions []record.DefinitionVersion
-	handled  string
-	keys     []string
+	casestest.Store
+	definition *flow.Definition
+	versions   []record.DefinitionVersion
+	handled    string
+	keys       []string
 }
+
+// newScheduleLog returns the log of a workplace whose procedure has a schedule.
+func newScheduleLog(schedule *flow.Schedule) *scheduleLog {
+	w := casestest.NewWorkplace()
+	w.Grant.Definition, w.Grant.District = "digest", "district"
+	return &scheduleLog{Store: casestest.Store{W: w}, definition: &flow.Definition{Schedule: schedule}}
+}
+
+func (l *scheduleLog) scheduler() Scheduler {
+	return Scheduler{Access: l.W.Access, Reader: l, Store: l, Catalog: l.W.Catalog, Clock: l.W.Clock()}
+}
+
+// Published cannot read the kind "bad".
+func (l *scheduleLog) Published(_ context.Context, kind procedure.Kind, _ int) (*flow.Published, error) {
+	if kind == "bad" {
+		return nil, errors.New("unreadable")
+	}
+	return &flow.Published{Definition: l.definition}, nil
+}
+
+func noonOf(day int) time.Time { return casestest.InOctober(day).Start().Add(12 * time.Hour) }
 
 func (l *scheduleLog) DefinitionVersions(context.Context, procedure.Kind) ([]record.DefinitionVersion, error) {
 	return l.versions, nil
@@ -77,45 +101,37 @@ func TestWhenAScheduledCaseIsFiled(t *testing.T) {
 		require.NoError(t, err)
 		return record.DefinitionVersion{At: noonOf(day), Text: text}
 	}
-	versions := func(all ...record.DefinitionVersion) func(*workplace) {
-		return func(w *workplace) { w.service.Reader.(*scheduleLog).versions = all }
+	versions := func(all ...record.DefinitionVersion) func(*scheduleLog) {
+		return func(l *scheduleLog) { l.versions = all }
 	}
-	handled := func(period string) func(*workplace) {
-		return func(w *workplace) { w.service.Reader.(*scheduleLog).handled = period }
+	handled := func(period string) func(*scheduleLog) {
+		return func(l *scheduleLog) { l.handled = period }
 	}
 	october := []string{"schedule.grant.month.2026-10-01.bureau"}
-	rule := serviceRuleOf(t, func(w *workplace) ([]string, error) {
-		log := w.service.Reader.(*scheduleLog)
-		err := Scheduler{Cases: w.service, Store: log}.Run(t.Context())
-		assert.Equal(t, "2026-10-01", log.handled, "the period is handled either way")
-		return log.keys, err
-	}, func(w *workplace) {
-		w.Grant.Definition, w.Grant.District = "digest", "district"
-		w.service.Definitions = oneDefinition{definition: &flow.Definition{Schedule: monthly}}
-		w.service.Reader = &scheduleLog{Reader: w.service.Reader}
-	}, versions(version(12, monthly)))
+	gives := func(want []string, name string, changes ...func(*scheduleLog)) {
+		t.Run(name, func(t *testing.T) {
+			log := newScheduleLog(monthly)
+			versions(version(12, monthly))(log)
+			for _, change := range changes {
+				change(log)
+			}
 
-	rule.gives(october, "the schedule was published on its day")
-	rule.gives(nil, "it was published after it", versions(version(13, monthly)))
-	rule.gives(october, "a later version has kept it", versions(version(9, monthly), version(13, monthly)))
-	rule.gives(nil, "it was interrupted", versions(version(8, monthly), version(9, nil), version(13, monthly)))
-	rule.gives(nil, "its cycle has just changed", versions(version(9, &flow.Schedule{Every: flow.Yearly})))
-	rule.gives(october, "missed periods are skipped", handled("2026-07-01"))
-	rule.gives(nil, "a period is filed once", handled("2026-10-01"))
-	rule.gives(october, "a period that has not come was handled under a wrong date", handled("2027-10-01"))
-	rule.gives(nil, "the procedure is retired", func(w *workplace) { w.Grant.Retired = true })
-}
+			require.NoError(t, log.scheduler().Run(t.Context()))
 
-// withUnreadableDefinition is a store of definitions that cannot read the kind "bad".
-type withUnreadableDefinition struct{ oneDefinition }
-
-func (d withUnreadableDefinition) Published(
-	ctx context.Context, kind procedure.Kind, version int,
-) (*flow.Published, error) {
-	if kind == "bad" {
-		return nil, errors.New("unreadable")
+			assert.Equal(t, "2026-10-01", log.handled, "the period is handled either way")
+			assert.Equal(t, want, log.keys)
+		})
 	}
-	return d.oneDefinition.Published(ctx, kind, version)
+
+	gives(october, "the schedule was published on its day")
+	gives(nil, "it was published after it", versions(version(13, monthly)))
+	gives(october, "a later version has kept it", versions(version(9, monthly), version(13, monthly)))
+	gives(nil, "it was interrupted", versions(version(8, monthly), version(9, nil), version(13, monthly)))
+	gives(nil, "its cycle has just changed", versions(version(9, &flow.Schedule{Every: flow.Yearly})))
+	gives(october, "missed periods are skipped", handled("2026-07-01"))
+	gives(nil, "a period is filed once", handled("2026-10-01"))
+	gives(october, "a period that has not come was handled under a wrong date", handled("2027-10-01"))
+	gives(nil, "the procedure is retired", func(l *scheduleLog) { l.W.Grant.Retired = true })
 }
 
 func TestAScheduleThatFailsIsNamedAndStopsNoOther(t *testing.T) {
@@ -124,17 +140,14 @@ func TestAScheduleThatFailsIsNamedAndStopsNoOther(t *testing.T) {
 	text, err := json.Marshal(monthly)
 	require.NoError(t, err)
 
-	w := newWorkplace()
-	w.Grant.Definition, w.Grant.District = "digest", "district"
-	bad := w.Grant
+	log := newScheduleLog(monthly.Schedule)
+	log.versions = []record.DefinitionVersion{{At: noonOf(1), Text: text}}
+	bad := log.W.Grant
 	bad.Kind, bad.Name = "bad", "消防月查"
-	catalog := append([]procedure.Procedure{bad}, w.service.Catalog()...)
-	log := &scheduleLog{Reader: w.service.Reader, versions: []record.DefinitionVersion{{At: noonOf(1), Text: text}}}
-	w.service.Catalog = func() []procedure.Procedure { return catalog }
-	w.service.Definitions = withUnreadableDefinition{oneDefinition{definition: &monthly}}
-	w.service.Reader = log
+	scheduler := log.scheduler()
+	scheduler.Catalog = func() []procedure.Procedure { return []procedure.Procedure{bad, log.W.Grant} }
 
-	err = Scheduler{Cases: w.service, Store: log}.Run(t.Context())
+	err = scheduler.Run(t.Context())
 
 	assert.EqualError(t, err, "定期发起「消防月查」：unreadable")
 	assert.Equal(t, []string{"schedule.grant.month.2026-10-01.bureau"}, log.keys)

@@ -1,4 +1,4 @@
-package cases
+package publicfiles
 
 import (
 	"context"
@@ -8,77 +8,129 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
+	"gongzhi/internal/cases"
 	"gongzhi/internal/cases/awaited"
+	"gongzhi/internal/clock"
 	"gongzhi/internal/platform/each"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 )
 
-// This file withdraws a public file, and publishes its replacement. Neither passes through the workflow, so both take
-// effect at once, also in a closed case and while the engine is down. An owed replacement is a duty.
+// Service withdraws and replaces public files.
+type Service struct {
+	Follower  Follower
+	Cases     Cases
+	Calendars Calendars
+	Lists     Lists
+	Writer    Writer
+	Clock     clock.Clock
+}
+
+// Cases is what the package needs of the case service.
+type Cases interface {
+	ExtensionOf(p procedure.Procedure) cases.Extension
+	LoadForReading(ctx context.Context, number string) (cases.Loaded, error)
+	LoadPublishers(ctx context.Context, loaded cases.Loaded) (cases.Publishers, error)
+	Procedure(kind procedure.Kind) (procedure.Procedure, bool)
+	UsableFiles(ctx context.Context, ids []string) ([]record.Attachment, error)
+}
+
+// Calendars reads the calendar of working days.
+type Calendars interface {
+	Calendar(ctx context.Context, version string) (*calendar.Calendar, error)
+}
+
+// Lists finds the owed replacements, and the superiors of those who owe them.
+type Lists interface {
+	CasesOwingFiles(ctx context.Context) ([]record.Case, error)
+	PlanDuties(ctx context.Context, duties []awaited.Duty, day string) error
+}
+
+// Writer stores withdrawals and replacements.
+type Writer interface {
+	AddFileWithdrawal(ctx context.Context, c record.Case, w record.FileWithdrawal, superior procedure.Holder) error
+	AddFileReplacement(ctx context.Context, c record.Case, w record.FileWithdrawal, superior procedure.Holder) error
+}
+
+// publishingCase is a case with those who have published its files.
+type publishingCase struct {
+	cases.Loaded
+	publishers cases.Publishers
+}
 
 // replacementWorkdays is how soon a replacement is expected. It is no legal deadline.
 const replacementWorkdays = 2
 
-// PublicFiles returns the files that a case has published, with what the user may do with each.
-func (s *Service) PublicFiles(ctx context.Context, number string) ([]PublishedFile, error) {
+// List returns the files that a case has published, with what the user may do with each.
+func (s Service) List(ctx context.Context, number string) ([]PublishedFile, error) {
 	_, files, err := s.loadPublicFilesForUser(ctx, number)
 	return files, err
 }
 
-// loadPublicFilesForUser returns the result of PublicFiles and, unless that is empty, the record of the case.
-func (s *Service) loadPublicFilesForUser(ctx context.Context, number string) (casePast, []PublishedFile, error) {
-	loaded, err := s.LoadForReading(ctx, number)
+// loadPublicFiles returns each file that a case has published once, with its withdrawal and replacements.
+func (s Service) loadPublicFiles(ctx context.Context, c record.Case) ([]PublishedFile, error) {
+	all := []PublishedFile{}
+	p, _ := s.Cases.Procedure(c.Kind)
+	list := s.Cases.ExtensionOf(p).Publications
+	if list == nil {
+		return all, nil
+	}
+	publications, err := list(ctx, c)
 	if err != nil {
-		return casePast{}, nil, err
+		return nil, err
+	}
+
+	for _, publication := range publications {
+		files, err := s.Follower.Follow(ctx, publication.Files)
+		if err != nil {
+			return nil, err
+		}
+
+		for _, f := range files {
+			f.Required = publication.IsRequired && !c.WasInterrupted()
+			f.HasOthers = slices.ContainsFunc(files, func(o PublishedFile) bool {
+				return o.Withdrawal == nil && o.File.ID != f.File.ID
+			})
+			if !slices.ContainsFunc(all, func(o PublishedFile) bool { return o.File.ID == f.File.ID }) {
+				all = append(all, f)
+			}
+		}
+	}
+	return all, nil
+}
+
+// loadPublicFilesForUser returns the result of List and, unless that is empty, the case.
+func (s Service) loadPublicFilesForUser(ctx context.Context, number string) (publishingCase, []PublishedFile, error) {
+	loaded, err := s.Cases.LoadForReading(ctx, number)
+	if err != nil {
+		return publishingCase{}, nil, err
 	}
 	files, err := s.loadPublicFiles(ctx, loaded.Case)
 	if err != nil || len(files) == 0 {
-		return casePast{}, files, err
+		return publishingCase{}, files, err
 	}
 
-	past, err := s.loadPast(ctx, loaded)
-	if err != nil {
-		return past, nil, err
+	kase := publishingCase{Loaded: loaded}
+	if kase.publishers, err = s.Cases.LoadPublishers(ctx, loaded); err != nil {
+		return kase, nil, err
 	}
 	for i, f := range files {
-		_, mayWithdraw := past.withdrawerOf(f)
+		_, mayWithdraw := kase.publishers.WithdrawerOf(f.original)
 		files[i].MayWithdraw = mayWithdraw && f.Withdrawal == nil
 		_, files[i].MayReplace = f.replacerAs(loaded.Who, loaded.Case)
 	}
-	return past, files, nil
+	return kase, files, nil
 }
 
 // findPublicFile returns the result of loadPublicFilesForUser for one file.
-func (s *Service) findPublicFile(ctx context.Context, number, id string) (casePast, PublishedFile, error) {
-	past, files, err := s.loadPublicFilesForUser(ctx, number)
+func (s Service) findPublicFile(ctx context.Context, number, id string) (publishingCase, PublishedFile, error) {
+	kase, files, err := s.loadPublicFilesForUser(ctx, number)
 	file, found := slicex.Find(files, func(f PublishedFile) bool { return f.File.ID == id })
 	if err == nil && !found {
 		err = procedure.Errorf(procedure.NotFound, record.CodeAttachment, "该文件未在本办件中公开。")
 	}
-	return past, file, err
-}
-
-// findPublishingEntry returns the last answer that has brought a public file or its original, or else the filing.
-func (p casePast) findPublishingEntry(f PublishedFile) entry {
-	for _, answer := range slices.Backward(p.progress.Answers) {
-		if slices.Contains(answer.Files, f.original) {
-			return entry{Event: answer.Event, task: p.findTask(answer.Task), isOpinion: true}
-		}
-	}
-	return p.entries[0]
-}
-
-// withdrawerOf returns the actor as which the user may withdraw a file. He may if his post has published it, or may
-// correct anything that was entered in the case.
-func (p casePast) withdrawerOf(f PublishedFile) (procedure.Actor, bool) {
-	for _, e := range slices.Concat([]entry{p.findPublishingEntry(f)}, p.entries, p.answersWithOpinions()) {
-		if by, no := p.correctorOf(e, ""); no == nil {
-			return by, true
-		}
-	}
-	return procedure.Actor{}, false
+	return kase, file, err
 }
 
 // isOwedIn reports whether a case has to publish a replacement of the file.
@@ -96,14 +148,14 @@ func (f PublishedFile) replacerAs(who *access.Principal, c record.Case) (procedu
 	return who.ActorFor(post, c.Kind)
 }
 
-// WithdrawFile takes a file off the public pages. If the law requires the file, the post that has published it owes a
+// Withdraw takes a file off the public pages. If the law requires the file, the post that has published it owes a
 // replacement, and its superior is told.
-func (s *Service) WithdrawFile(ctx context.Context, number, id, reason string) (w record.FileWithdrawal, _ error) {
-	past, file, err := s.findPublicFile(ctx, number, id)
+func (s Service) Withdraw(ctx context.Context, number, id, reason string) (w record.FileWithdrawal, _ error) {
+	kase, file, err := s.findPublicFile(ctx, number, id)
 	if err != nil {
 		return w, err
 	}
-	by, may := past.withdrawerOf(file)
+	by, may := kase.publishers.WithdrawerOf(file.original)
 	if !may {
 		return w, procedure.Errorf(procedure.Forbidden, "file.not_yours",
 			"公开文件须由公开该文件或在本办件中填写过内容的岗位撤下，请告知对方。")
@@ -121,27 +173,26 @@ func (s *Service) WithdrawFile(ctx context.Context, number, id, reason string) (
 	}
 
 	if file.Required {
-		filer := procedure.Holder{Unit: past.Case.Unit, Role: past.Case.InitiatorRole}
-		w.Replacer = new(append(past.ownersOf(past.findPublishingEntry(file)), filer)[0])
+		w.Replacer = new(kase.publishers.PostOf(file.original))
 	}
-	superior, err := s.findReplacerSuperior(ctx, past.Case, w)
+	superior, err := s.findReplacerSuperior(ctx, kase.Case, w)
 	if err != nil {
 		return w, err
 	}
-	return w, s.Commands.AddFileWithdrawal(record.ActingAs(ctx, by), past.Case, w, superior)
+	return w, s.Writer.AddFileWithdrawal(record.ActingAs(ctx, by), kase.Case, w, superior)
 }
 
-// ReplaceFile publishes new uploads in place of a withdrawn file. Without any, it records that the files which are
+// Replace publishes new uploads in place of a withdrawn file. Without any, it records that the files which are
 // still public are complete.
-func (s *Service) ReplaceFile(ctx context.Context, number, id string, ids []string) (w record.FileWithdrawal, _ error) {
-	past, file, err := s.findPublicFile(ctx, number, id)
+func (s Service) Replace(ctx context.Context, number, id string, ids []string) (w record.FileWithdrawal, _ error) {
+	kase, file, err := s.findPublicFile(ctx, number, id)
 	if err != nil {
 		return w, err
 	}
 
-	by, may := file.replacerAs(past.Who, past.Case)
+	by, may := file.replacerAs(kase.Who, kase.Case)
 	switch {
-	case !file.isOwedIn(past.Case):
+	case !file.isOwedIn(kase.Case):
 		return w, procedure.Conflictf("file.not_owed", "该文件无需补发，或已补发。")
 	case !may:
 		return w, procedure.Errorf(procedure.Forbidden, "file.not_yours", "请由公开该文件的岗位补发。")
@@ -154,21 +205,21 @@ func (s *Service) ReplaceFile(ctx context.Context, number, id string, ids []stri
 
 	w = *file.Withdrawal
 	w.Replacement = &record.FileReplacement{Files: record.AppendOnce(nil, ids...), By: by, At: s.Clock.Now()}
-	superior, err := s.findReplacerSuperior(ctx, past.Case, w)
+	superior, err := s.findReplacerSuperior(ctx, kase.Case, w)
 	if err != nil {
 		return w, err
 	}
-	return w, s.Commands.AddFileReplacement(record.ActingAs(ctx, by), past.Case, w, superior)
+	return w, s.Writer.AddFileReplacement(record.ActingAs(ctx, by), kase.Case, w, superior)
 }
 
 // requireNewUploads refuses a file that is not the user's, is in a case already, or is the copy of a withdrawn one.
-func (s *Service) requireNewUploads(ctx context.Context, ids []string) error {
-	uploads, err := s.UsableFiles(ctx, ids)
+func (s Service) requireNewUploads(ctx context.Context, ids []string) error {
+	uploads, err := s.Cases.UsableFiles(ctx, ids)
 	if err != nil {
 		return err
 	}
 
-	files, err := s.followWithdrawals(ctx, uploads)
+	files, err := s.Follower.Follow(ctx, uploads)
 	if slices.ContainsFunc(files, func(f PublishedFile) bool { return f.File.Case != "" || f.Withdrawal != nil }) {
 		return procedure.Conflictf(record.CodeAttached, "替代文件须重新上传，不能使用办件中已有的文件。")
 	}
@@ -176,7 +227,7 @@ func (s *Service) requireNewUploads(ctx context.Context, ids []string) error {
 }
 
 // findReplacerSuperior returns the superior of the post that has to replace a withdrawn file, or zero if there is none.
-func (s *Service) findReplacerSuperior(
+func (s Service) findReplacerSuperior(
 	ctx context.Context, c record.Case, w record.FileWithdrawal,
 ) (procedure.Holder, error) {
 	if w.Replacer == nil {
@@ -187,8 +238,8 @@ func (s *Service) findReplacerSuperior(
 	return duties[0].Superior, each.IgnoreBadItems(err)
 }
 
-// ReplacementSource derives the duties to replace withdrawn files.
-func (s *Service) ReplacementSource() awaited.DutySource {
+// Source derives the duties to replace withdrawn files.
+func (s Service) Source() awaited.DutySource {
 	return awaited.DutySource{
 		List: func(ctx context.Context, _ awaited.DutyFilter) ([]awaited.Duty, error) {
 			return s.listOwedReplacements(ctx, func(record.Case) bool { return true })
@@ -200,14 +251,14 @@ func (s *Service) ReplacementSource() awaited.DutySource {
 }
 
 // listOwedReplacements returns a duty for each replacement that a wanted case owes.
-func (s *Service) listOwedReplacements(ctx context.Context, isWanted func(record.Case) bool) ([]awaited.Duty, error) {
+func (s Service) listOwedReplacements(ctx context.Context, isWanted func(record.Case) bool) ([]awaited.Duty, error) {
 	owing, unread := s.Lists.CasesOwingFiles(ctx)
 	if err := each.IgnoreBadItems(unread); err != nil {
 		return nil, err
 	}
 
 	derive := func(c record.Case) (duties []awaited.Duty, _ error) {
-		cal, err := s.Reader.Calendar(ctx, "")
+		cal, err := s.Calendars.Calendar(ctx, "")
 		if err != nil {
 			return nil, err
 		}
@@ -231,7 +282,7 @@ func newReplacementDuty(c record.Case, w record.FileWithdrawal) awaited.Duty {
 		Key:     "file/" + w.File.ID,
 		Title:   "补发公开文件",
 		Case:    c,
-		Page:    CasePage(c.Number, "?tab=files"),
+		Page:    cases.CasePage(c.Number, "?tab=files"),
 		Holders: []procedure.Holder{*w.Replacer},
 		Author:  w.By.User,
 		Since:   w.At,

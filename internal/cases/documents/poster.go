@@ -1,10 +1,11 @@
-package cases
+package documents
 
 import (
 	"context"
 	"slices"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/cases"
 	"gongzhi/internal/document"
 	"gongzhi/internal/document/noticedoc"
 	"gongzhi/internal/procedure"
@@ -14,15 +15,15 @@ import (
 
 // FillNoticeList renders the notices of some cases as one poster, which is nil if no case has a notice. origin begins
 // the links for objections. The poster is dated by its latest notice.
-func (s *Service) FillNoticeList(
+func (s Service) FillNoticeList(
 	ctx context.Context, numbers []string, origin string,
-) (*document.File, []LeftOut, error) {
+) (*document.File, []cases.LeftOut, error) {
 	var listed []noticedoc.Listed
-	left, err := s.visitTicked(ctx, numbers, func(loaded Loaded) ([]string, error) {
-		if ended := loaded.describeEarlyEnd(); ended != "" {
+	left, err := s.cases.VisitTicked(ctx, numbers, func(loaded cases.Loaded) ([]string, error) {
+		if ended := loaded.DescribeEarlyEnd(); ended != "" {
 			return []string{ended}, nil
 		}
-		notices, err := s.CaseNotices(ctx, loaded.Case.Number)
+		notices, err := s.cases.CaseNotices(ctx, loaded.Case.Number)
 		n, found := findLatestNotice(notices)
 		if err != nil || !found {
 			return []string{"尚未公示"}, err
@@ -31,12 +32,12 @@ func (s *Service) FillNoticeList(
 			return []string{"公示" + n.StateLabel()}, nil
 		}
 
-		if s.TakesObjections(loaded.Case, n.Notice) {
-			n.Link = origin + ObjectionPage(loaded.Proc, n.Notice)
+		if s.cases.TakesObjections(loaded.Case, n.Notice) {
+			n.Link = origin + cases.ObjectionPage(loaded.Proc, n.Notice)
 		}
 		n.Wording, err = s.loadWording(ctx, loaded.Proc, n.What)
 		listed = append(listed, n)
-		NotePaper(ctx, loaded.Case)
+		cases.NotePaper(ctx, loaded.Case)
 		return nil, err
 	})
 	if err != nil || len(listed) == 0 {
@@ -48,7 +49,7 @@ func (s *Service) FillNoticeList(
 		return nil, nil, err
 	}
 	latest := slices.MaxFunc(listed, func(a, b noticedoc.Listed) int { return a.From.Compare(b.From) })
-	p := s.Printing().NewPrinter(noticedoc.ListKind(), true)
+	p := s.cases.Printing().NewPrinter(noticedoc.ListKind(), true)
 	p.Title = list.Title
 
 	return &p.File, left, p.AddDocument(ctx, record.Case{District: latest.District}, document.Document[any]{
@@ -59,8 +60,8 @@ func (s *Service) FillNoticeList(
 }
 
 // loadWording returns the wording of the notice that a line publishes. It is empty if the definition has no such line.
-func (s *Service) loadWording(ctx context.Context, p procedure.Procedure, line string) (noticedoc.Wording, error) {
-	published, err := s.Definitions.Published(ctx, p.Kind, p.Version)
+func (s Service) loadWording(ctx context.Context, p procedure.Procedure, line string) (noticedoc.Wording, error) {
+	published, err := s.definitions.Published(ctx, p.Kind, p.Version)
 	if published == nil {
 		return noticedoc.Wording{}, err
 	}

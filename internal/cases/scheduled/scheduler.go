@@ -1,4 +1,5 @@
-package cases
+// Package scheduled files the cases of the definitions that start on a schedule. Begin with [Scheduler.Run].
+package scheduled
 
 import (
 	"cmp"
@@ -8,6 +9,10 @@ import (
 	"slices"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/access"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/invoices"
+	"gongzhi/internal/clock"
 	"gongzhi/internal/platform/each"
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/procedure"
@@ -16,8 +21,23 @@ import (
 	"gongzhi/internal/slicex"
 )
 
-// ScheduleStore is what the Scheduler reads and writes beside cases.
-type ScheduleStore interface {
+// Cases is what the Scheduler needs of the case service.
+type Cases interface {
+	FileApplication(ctx context.Context, a cases.Application) (*record.Command, error)
+	FilerIn(ctx context.Context, district string, by procedure.Actor) (procedure.Filer, error)
+	Invoices() invoices.Checker
+	Send(ctx context.Context, c record.Command) (procedure.Receipt, error)
+}
+
+// Reader reads the calendar, and the commands that are stored already.
+type Reader interface {
+	Calendar(ctx context.Context, version string) (*calendar.Calendar, error)
+	Command(ctx context.Context, id string) (record.Command, error)
+}
+
+// Store has the definitions, and the settings that say which periods are handled.
+type Store interface {
+	Published(ctx context.Context, kind procedure.Kind, version int) (*flow.Published, error)
 	DefinitionVersions(ctx context.Context, kind procedure.Kind) ([]record.DefinitionVersion, error)
 	Setting(ctx context.Context, name string) (value string, found bool, err error)
 	SaveSetting(ctx context.Context, name, value string) error
@@ -25,17 +45,22 @@ type ScheduleStore interface {
 
 // Scheduler files the cases of definitions that start on a schedule.
 type Scheduler struct {
-	Cases *Service
-	Store ScheduleStore
+	Access    *access.Directory
+	Cases     Cases
+	Reader    Reader
+	Store     Store
+	Catalog   func() []procedure.Procedure
+	FormReads flow.Reads
+	Clock     clock.Clock
 }
 
 // Run files the scheduled cases that are due. It is idempotent, and several processes may run it at once: a case's
 // command has the definition, the period and the unit as its key.
 func (s Scheduler) Run(ctx context.Context) error {
-	designed := slicex.Filter(s.Cases.Catalog(), func(p procedure.Procedure) bool { return p.Definition != "" })
+	designed := slicex.Filter(s.Catalog(), func(p procedure.Procedure) bool { return p.Definition != "" })
 	name := func(p procedure.Procedure) string { return "定期发起「" + p.Name + "」" }
 	return each.Do(ctx, designed, name, func(p procedure.Procedure) error {
-		published, err := s.Cases.Definitions.Published(ctx, p.Kind, p.Version)
+		published, err := s.Store.Published(ctx, p.Kind, p.Version)
 		if published == nil || published.Definition.Schedule == nil {
 			return err
 		}
@@ -47,13 +72,13 @@ func (s Scheduler) Run(ctx context.Context) error {
 // skipped. It records that period as handled in a setting: a unit created later, or a definition restored later, begins
 // with the next period.
 func (s Scheduler) fileLatestPeriod(ctx context.Context, p procedure.Procedure, published *flow.Published) error {
-	cal, err := s.Cases.Reader.Calendar(ctx, "")
+	cal, err := s.Reader.Calendar(ctx, "")
 	if err != nil {
 		return err
 	}
 
 	schedule := published.Definition.Schedule
-	today := calendar.DateOf(s.Cases.Clock.Now())
+	today := calendar.DateOf(s.Clock.Now())
 	due := schedule.Latest(cal, today)
 	name := fmt.Sprintf("schedule.%s.%s", p.Kind, schedule.Every)
 	handled, _, err := s.Store.Setting(ctx, name)
@@ -68,7 +93,7 @@ func (s Scheduler) fileLatestPeriod(ctx context.Context, p procedure.Procedure, 
 	}
 
 	if !p.Retired && !due.Day.Before(since) {
-		units, err := s.Cases.Access.Units(ctx)
+		units, err := s.Access.Units(ctx)
 		if err != nil {
 			return err
 		}
@@ -134,7 +159,7 @@ func (s Scheduler) fileForUnit(
 ) error {
 	p, by := published.Procedure, procedure.SystemSchedule
 	by.Unit, by.Role = unit, p.Initiator
-	_, err := s.Cases.Reader.Command(ctx, key)
+	_, err := s.Reader.Command(ctx, key)
 	if procedure.AsError(err) == nil { // the relay starts one that is stored
 		return err
 	}
@@ -148,10 +173,10 @@ func (s Scheduler) fileForUnit(
 		return err
 	}
 
-	stored, err := s.Cases.fileApplication(ctx, Application{
-		CaseInput: CaseInput{Kind: p.Kind, Form: form},
+	stored, err := s.Cases.FileApplication(ctx, cases.Application{
+		CaseInput: cases.CaseInput{Kind: p.Kind, Form: form},
 		Call:      idempotency.ForKey(key),
-		Intake:    s.Cases.Invoices().WithCheck(published.Intake(s.Cases.FormReads), published.Procedure),
+		Intake:    s.Cases.Invoices().WithCheck(published.Intake(s.FormReads), published.Procedure),
 		Filer:     who,
 	})
 	if err != nil {

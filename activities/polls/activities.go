@@ -10,6 +10,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/polls/ballot"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/rules"
 )
 

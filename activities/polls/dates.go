@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"gongzhi/internal/polls/ballot"
-	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/rules"
 )
 

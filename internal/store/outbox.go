@@ -14,6 +14,7 @@ import (
 	"gongzhi/internal/cases/damage"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
 	"gongzhi/internal/store/projection"

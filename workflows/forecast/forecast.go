@@ -23,6 +23,8 @@ import (
 	"gongzhi/activities"
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/schedule"
+	"gongzhi/internal/procedure/voting"
 )
 
 // Case is the input of a simulation.

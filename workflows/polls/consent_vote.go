@@ -9,6 +9,7 @@ import (
 	"gongzhi/internal/polls/ballot"
 	"gongzhi/internal/polls/consent"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/rules"
 	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/gate"

@@ -12,6 +12,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/polls/ballot"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/rules"
 	wt "gongzhi/workflows/workflowtest"
 )
@@ -22,7 +23,7 @@ type fakePoll struct {
 	missing map[procedure.Precondition][]string // codes of what an answer is refused for, one try after the other
 	few     int                                 // how often too few take part when the window ends
 	tallies []ballot.Tally                      // one count after the other; the last one stays
-	days    voting.VotingDays                // that the organiser has chosen
+	days    voting.VotingDays                   // that the organiser has chosen
 	paper   bool                                // some ballots are on paper
 	told    []string
 	window  [2]time.Time

@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/internal/elections"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/jsontree"
 	"gongzhi/rules"
 )
 
@@ -91,7 +92,7 @@ func RespellAfterClosing(ballots []Ballot, events []procedure.Event) error {
 // respell gives the ballot and its result the candidates' names as a correction spells them. Its sheets stay as
 // they were entered.
 func (b *Ballot) respell(patch jsontree.Patch) error {
-	names := patch.Respellings()
+	names := procedure.Respellings(patch)
 	if len(names) == 0 {
 		return nil
 	}
@@ -101,7 +102,7 @@ func (b *Ballot) respell(patch jsontree.Patch) error {
 		return err
 	}
 	*b = Ballot{}
-	if err := json.Unmarshal(patch.RespellCandidates(raw), b); err != nil {
+	if err := json.Unmarshal(procedure.RespellCandidates(patch, raw), b); err != nil {
 		return err
 	}
 
@@ -121,7 +122,7 @@ func NewCorrection(
 	ctx context.Context, hooks elections.Hooks, number string, before, after json.RawMessage, figures map[string]int64,
 ) (c Correction, err error) {
 	c.patch = jsontree.NewPatch(before, after)
-	if c.was, err = readTerms(hooks, c.patch.RespellCandidates(before), figures); err != nil {
+	if c.was, err = readTerms(hooks, procedure.RespellCandidates(c.patch, before), figures); err != nil {
 		return c, err
 	}
 	if c.is, err = readTerms(hooks, after, figures); err != nil {

@@ -6,7 +6,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/polls"
-	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
 )
 
 // This file has the activities that fix the days of a vote before it opens.
@@ -61,8 +61,8 @@ func (p Poll) DisclosureInNotice() string {
 
 // Postponing is the input of PostponePoll: a vote whose roll was frozen only after voting should have begun.
 type Postponing struct {
-	Number   string               `json:"number"`
-	Frozen   time.Time            `json:"frozen"`
+	Number   string            `json:"number"`
+	Frozen   time.Time         `json:"frozen"`
 	Promised voting.VotingDays `json:"promised"`
 }
 

@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/internal/polls"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/voting"
 	"gongzhi/internal/slicex"
 )
 

@@ -11,6 +11,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/claims"
 	"gongzhi/internal/purchases"
 	"gongzhi/internal/purchases/contracts"
 	"gongzhi/internal/record"

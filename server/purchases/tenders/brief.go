@@ -4,7 +4,7 @@ import (
 	"context"
 	"fmt"
 
-	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/record"
 )
 

@@ -11,6 +11,7 @@ import (
 	"gongzhi/internal/app/polls"
 	"gongzhi/internal/app/purchases"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/corrections"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/procedure/catalog"
 	"gongzhi/internal/record"
@@ -77,14 +78,15 @@ func (c *services) buildPolls() (module.Module, error) {
 // buildElections builds the module of elections, and makes its data readable by intakes.
 func (c *services) buildElections() (module.Module, error) {
 	m, reads := elections.New(elections.Deps{
-		Store:   c.store,
-		Access:  c.access,
-		Cases:   c.cases,
-		Filed:   c.intakeReads,
-		Proxies: c.proxies,
-		Clock:   c.clock,
-		Logger:  c.log,
-		Hooks:   catalog.ElectionHooks(c.intakeReads),
+		Store:       c.store,
+		Access:      c.access,
+		Cases:       c.cases,
+		Corrections: c.corrections,
+		Filed:       c.intakeReads,
+		Proxies:     c.proxies,
+		Clock:       c.clock,
+		Logger:      c.log,
+		Hooks:       catalog.ElectionHooks(c.intakeReads),
 	})
 	c.intakeReads.Electorates = reads
 	return m, nil
@@ -130,7 +132,6 @@ func (c *services) assemble(list []feature) error {
 		Blobs:       c.blobs,
 		Inbox:       store,
 		Engine:      c.engine,
-		Simulator:   c.forecaster,
 		Catalog:     c.catalog,
 		Intakes:     c.intakes,
 		Groups:      catalog.Groups(),
@@ -140,6 +141,8 @@ func (c *services) assemble(list []feature) error {
 		Clock:       c.clock,
 		Logger:      c.log,
 	}
+	c.corrections = corrections.New(c.cases, c.reader, c.reader, c.forecaster, c.clock, c.log)
+	c.cases.Assessor = c.corrections
 	c.access.Work = c.cases
 	signIn := auth.Deps{
 		Access:    c.access,
@@ -222,6 +225,7 @@ func (c *services) assemble(list []feature) error {
 		caseapi.New(caseapi.Deps{
 			Access:      c.access,
 			Cases:       c.cases,
+			Corrections: c.corrections,
 			Auth:        c.auth,
 			Reader:      c.reader,
 			Retention:   store,
@@ -272,7 +276,12 @@ func (c *services) assemble(list []feature) error {
 			Clock:      c.clock,
 			Topics:     topicsOf(c.features),
 		}).Module(),
-		payments.New(payments.Deps{Access: c.access, Cases: c.cases, Sources: module.Payments(c.features)}).Module(),
+		payments.New(payments.Deps{
+			Access:      c.access,
+			Cases:       c.cases,
+			Corrections: c.corrections,
+			Sources:     module.Payments(c.features),
+		}).Module(),
 		admitted,
 		admin.New(admin.Deps{
 			Access:    c.access,

@@ -18,6 +18,7 @@ import (
 	"gongzhi/internal/app/maintenance/repair"
 	"gongzhi/internal/calls"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/corrections"
 	platformclock "gongzhi/internal/clock"
 	"gongzhi/internal/engine"
 	"gongzhi/internal/notify/channel"
@@ -82,13 +83,14 @@ type services struct {
 	erasing        sync.Mutex // held by eraseExpired, and guards filesEncrypted
 	filesEncrypted bool       // the current key has encrypted all stored files
 
-	access   *access.Directory
-	cases    *cases.Service
-	auth     *auth.Service
-	ops      *opsapi.Service
-	features []module.Module
-	missing  map[procedure.Kind]bool // procedures whose feature the program lacks
-	modules  []module.Module         // the modules of the core and of the features
+	access      *access.Directory
+	cases       *cases.Service
+	corrections *corrections.Service
+	auth        *auth.Service
+	ops         *opsapi.Service
+	features    []module.Module
+	missing     map[procedure.Kind]bool // procedures whose feature the program lacks
+	modules     []module.Module         // the modules of the core and of the features
 }
 
 type blobStore interface {

@@ -16,22 +16,22 @@ import (
 // This file carries out a user's action, such as answering or transferring a task. The action is validated, stored as
 // a command, and then sent to the case's Temporal workflow, which the comments call the engine.
 
-// input is what a user entered with an action. It stays in the database and never passes through the engine.
-type input struct {
+// Input is what a user entered with an action. It stays in the database and never passes through the engine.
+type Input struct {
 	Opinion         string
 	lateReason      string // why an answer with an earlier day is typed late
 	secondPerson    string // see record.Command
-	files           []string
-	formAttachments []procedure.Paper // attachments that are new in the form's fields
-	persons         []claims.PersonSeen
-	warnings        []procedure.Finding               // stored with the command
-	endedDoubts     []procedure.Finding               // see record.Command
+	Files           []string
+	FormAttachments []procedure.Paper // attachments that are new in the form's fields
+	Persons         []claims.PersonSeen
+	Warnings        []procedure.Finding               // stored with the command
+	EndedDoubts     []procedure.Finding               // see record.Command
 	toldOfPayment   []procedure.Holder                // see record.Command
-	noticeTexts     map[string]procedure.NoticeRecord // the notice texts of a correction
-	opinions        map[int64]string                  // the opinions of a correction: see record.Command
-	fields          json.RawMessage
+	NoticeTexts     map[string]procedure.NoticeRecord // the notice texts of a correction
+	Opinions        map[int64]string                  // the opinions of a correction: see record.Command
+	Fields          json.RawMessage
 	form            json.RawMessage // as typed; stored only in a draft
-	assessed        bool            // fields is the whole form of a correction, which the user may not read
+	Assessed        bool            // fields is the whole form of a correction, which the user may not read
 }
 
 // Prepared is a validated action with the command to store for it.
@@ -40,7 +40,7 @@ type Prepared struct {
 	Task    *record.Task // nil for an action on the case
 	action  Action
 	Command procedure.Command
-	Input   input
+	Input   Input
 	// Place holds the ids of the open tasks, and so changes when the case moves on: see Loaded.openTasksKey.
 	Place     string
 	twoPerson twoPersonStep
@@ -90,7 +90,7 @@ func (s *Service) attemptOnTask(
 	}
 
 	if action.Seen > 0 {
-		if prepared.Input.files, err = s.copyUploads(ctx, prepared.Input.files); err != nil {
+		if prepared.Input.Files, err = s.copyUploads(ctx, prepared.Input.Files); err != nil {
 			return nil, err
 		}
 	}
@@ -133,9 +133,9 @@ func (s *Service) ActOnCase(
 	return s.StoreAndDeliver(ctx, call, prepared.Case, nil, prepared.Command, prepared.Input)
 }
 
-// validateInput refuses an action without its required opinion or file, and files that are unusable or belong to
+// ValidateInput refuses an action without its required opinion or file, and files that are unusable or belong to
 // another case.
-func (s *Service) validateInput(ctx context.Context, action Action, entered input, number string) error {
+func (s *Service) ValidateInput(ctx context.Context, action Action, entered Input, number string) error {
 	if missing := listMissingInput(action, entered); len(missing) > 0 {
 		return &procedure.Error{
 			Kind:    procedure.Invalid,
@@ -145,7 +145,7 @@ func (s *Service) validateInput(ctx context.Context, action Action, entered inpu
 		}
 	}
 
-	files, err := s.usableFilesInCase(ctx, entered.files, number)
+	files, err := s.usableFilesInCase(ctx, entered.Files, number)
 	if err != nil {
 		return err
 	}
@@ -158,7 +158,7 @@ func (s *Service) validateInput(ctx context.Context, action Action, entered inpu
 }
 
 // listMissingInput returns what an action requires and the user has not entered: an opinion, a file, or both.
-func listMissingInput(action Action, entered input) []procedure.FieldError {
+func listMissingInput(action Action, entered Input) []procedure.FieldError {
 	var missing []procedure.FieldError
 	if action.Needs.Opinion && strings.TrimSpace(entered.Opinion) == "" {
 		missing = append(missing, procedure.FieldError{
@@ -168,7 +168,7 @@ func listMissingInput(action Action, entered input) []procedure.FieldError {
 		})
 	}
 
-	if action.Needs.Attachment && len(entered.files)+len(entered.formAttachments) == 0 {
+	if action.Needs.Attachment && len(entered.Files)+len(entered.FormAttachments) == 0 {
 		missing = append(missing, procedure.FieldError{
 			Path:    "files",
 			Code:    "attachment.required",

@@ -19,32 +19,32 @@ func (s *Service) PrepareOnCase(ctx context.Context, number string, sent CaseAct
 	}
 	prepared := Prepared{
 		Case:  loaded.Case,
-		Input: input{Opinion: sent.Opinion, files: sent.Files, secondPerson: sent.SecondPerson},
+		Input: Input{Opinion: sent.Opinion, Files: sent.Files, secondPerson: sent.SecondPerson},
 		Place: loaded.openTasksKey(),
 	}
 
 	prepared.action, err = loaded.findCaseAction(sent)
 	if err != nil {
-		return prepared, withOfferedChoices(err, loaded.withSnapshot().amendmentActions)
+		return prepared, withOfferedChoices(err, loaded.WithSnapshot().amendmentActions)
 	}
 	if prepared.action.refusal != nil {
 		return prepared, prepared.action.refusal
 	}
 
 	// From here on the user acts in the post that the command names.
-	loaded = loaded.withSnapshot()
+	loaded = loaded.WithSnapshot()
 	command := loaded.beginCaseCommand(sent)
 	ctx = loaded.contextWithActor(ctx, command.Actor)
 
 	if err := s.addCaseArguments(ctx, loaded, prepared.action, sent, &command); err != nil {
 		return prepared, withOfferedChoices(err, loaded.CaseActions)
 	}
-	if refusal := loaded.snapshot.CheckArguments(command); refusal != nil {
+	if refusal := loaded.Snapshot.CheckArguments(command); refusal != nil {
 		return prepared, withOfferedChoices(refusal, loaded.CaseActions)
 	}
 
 	prepared.Command = command
-	return prepared, s.validateInput(ctx, prepared.action, prepared.Input, loaded.Case.Number)
+	return prepared, s.ValidateInput(ctx, prepared.action, prepared.Input, loaded.Case.Number)
 }
 
 // findCaseAction returns the action that was sent, among those that the case offers.
@@ -54,7 +54,7 @@ func (loaded Loaded) findCaseAction(sent CaseAction) (Action, error) {
 		return loaded.findAmendmentAction(sent.Stage)
 	case sent.Stage != "":
 		return Action{}, procedure.Invalidf("stage.unexpected", "仅提出变更时需选择变更事项。")
-	case sent.Action == procedure.ActExtend && len(loaded.withSnapshot().emergencyActions()) == 0:
+	case sent.Action == procedure.ActExtend && len(loaded.WithSnapshot().emergencyActions()) == 0:
 		return Action{}, procedure.NoPeriodToExtend()
 	default:
 		return FindAction(loaded.CaseActions(), sent.Action, "")

@@ -58,7 +58,7 @@ func (s *Service) ReadCopy(ctx context.Context, call idempotency.Call, id string
 	if !kase.State.Open() {
 		return s.readCopyOfClosedCase(ctx, call, command)
 	}
-	return s.StoreAndDeliver(ctx, call, kase, nil, command, input{})
+	return s.StoreAndDeliver(ctx, call, kase, nil, command, Input{})
 }
 
 // readCopyOfClosedCase marks the copy as read without a workflow. The mark is stored outside the event log, whose last

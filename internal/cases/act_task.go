@@ -48,7 +48,7 @@ func (s *Service) PrepareOnTask(ctx context.Context, id string, sent TaskAction)
 	}
 
 	prepared := request.prepared
-	return prepared, s.validateInput(ctx, prepared.action, prepared.Input, task.Case)
+	return prepared, s.ValidateInput(ctx, prepared.action, prepared.Input, task.Case)
 }
 
 // taskRequest is an action on a task while PrepareOnTask validates it.
@@ -64,10 +64,10 @@ type taskRequest struct {
 
 // newTaskRequest returns a request that holds what the user has entered, and no command yet.
 func newTaskRequest(s *Service, loaded Loaded, task record.Task, sent TaskAction) *taskRequest {
-	entered := input{
+	entered := Input{
 		Opinion:      sent.Opinion,
-		files:        sent.Files,
-		fields:       sent.Fields,
+		Files:        sent.Files,
+		Fields:       sent.Fields,
 		secondPerson: sent.SecondPerson,
 	}
 	if loaded.takesForm(task) && loaded.HoldsTask(task) && sent.Action == procedure.ActAnswer {
@@ -102,7 +102,7 @@ func (r *taskRequest) loadForAction(ctx context.Context) error {
 
 // beginCommand copies the plain parameters into the command, and chooses the post in which the user acts.
 func (r *taskRequest) beginCommand() {
-	r.loaded = r.loaded.withSnapshot()
+	r.loaded = r.loaded.WithSnapshot()
 	r.command = procedure.Command{
 		Case:     r.task.Case,
 		Action:   r.sent.Action,
@@ -121,7 +121,7 @@ func (r *taskRequest) beginCommand() {
 
 // authorize finds the action among those that the task offers, and refuses it unless the user may take it now.
 func (r *taskRequest) authorize(ctx context.Context) error {
-	if refusal := cmp.Or(r.loaded.checkSystemAction(r.command), r.loaded.snapshot.May(r.command)); refusal != nil {
+	if refusal := cmp.Or(r.loaded.checkSystemAction(r.command), r.loaded.Snapshot.May(r.command)); refusal != nil {
 		return refusal
 	}
 
@@ -189,7 +189,7 @@ func (r *taskRequest) resolveTargets(ctx context.Context) error {
 func (r *taskRequest) checkArguments(ctx context.Context) error {
 	action := r.prepared.action
 
-	if refusal := r.loaded.snapshot.CheckArguments(r.command); refusal != nil {
+	if refusal := r.loaded.Snapshot.CheckArguments(r.command); refusal != nil {
 		return refusal
 	}
 	if err := checkTargetLevel(action.Needs.To, r.command); err != nil {
@@ -225,7 +225,7 @@ func (r *taskRequest) readChildForm(ctx context.Context) error {
 	}
 
 	var err error
-	r.prepared.Input.fields, err = r.service.encodeChildForm(ctx, r.task, r.command.Actor, r.sent.Form)
+	r.prepared.Input.Fields, err = r.service.encodeChildForm(ctx, r.task, r.command.Actor, r.sent.Form)
 	r.sent.Form = nil
 	return err
 }
@@ -242,20 +242,20 @@ func (r *taskRequest) readAnswerForm(ctx context.Context) error {
 	if err := checkRevised(action, answered); err != nil {
 		return err
 	}
-	entered.warnings = answered.warnings
+	entered.Warnings = answered.warnings
 	r.command.Amended = answered.amended
 
 	if answered.amended != nil {
-		entered.persons = answered.check.Persons
-		entered.fields = answered.form // the record carries the application as it is from now on
-		entered.formAttachments, err = r.service.NewFormAttachments(ctx, r.loaded.Proc, r.task.Case, answered.form)
+		entered.Persons = answered.check.Persons
+		entered.Fields = answered.form // the record carries the application as it is from now on
+		entered.FormAttachments, err = r.service.NewFormAttachments(ctx, r.loaded.Proc, r.task.Case, answered.form)
 		if err != nil {
 			return err
 		}
 	}
 
 	if len(r.sent.Disputed) > 0 {
-		entered.fields, err = encodeDisputedFields(r.loaded, action, r.sent.Disputed)
+		entered.Fields, err = encodeDisputedFields(r.loaded, action, r.sent.Disputed)
 	}
 	return err
 }
@@ -288,7 +288,7 @@ func CheckUnusedParameters(action Action, sent TaskAction) error {
 	case action.Action != procedure.ActRemoveSigner && sent.Removed != "":
 		return procedure.Invalidf("signer.unexpected", "仅减签时需选择加签人。")
 	case action.Action != procedure.ActAnswer && sent.Happened != nil:
-		return errHappened("day", "仅办理时可填写实际办理日期。")
+		return ErrHappened("day", "仅办理时可填写实际办理日期。")
 	case action.Action != procedure.ActUrge && sent.All:
 		return procedure.Invalidf("all.unexpected", "仅催办可一次发送给本环节全部办理人。")
 	case action.Action != procedure.ActExtend && sent.Days != 0:

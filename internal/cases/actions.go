@@ -45,10 +45,10 @@ func (loaded Loaded) authorize(o Action, by procedure.Actor) Action {
 		o = o.withRefusal(procedure.Errorf(procedure.Forbidden, "post.read_only", "您的岗位仅有查阅权限，无法办理。"))
 	}
 	return o.withRefusal(loaded.checkSystemAction(c)).
-		withRefusal(loaded.snapshot.May(c)).
+		withRefusal(loaded.Snapshot.May(c)).
 		withRefusal(loaded.requirePost(c)).
 		withRefusal(loaded.checkServerRules(c)).
-		withRefusal(loaded.snapshot.CheckUseful(c))
+		withRefusal(loaded.Snapshot.CheckUseful(c))
 }
 
 func actionViews(actions []Action) []ActionView {
@@ -62,7 +62,7 @@ func actionViews(actions []Action) []ActionView {
 // allActions returns the actions on each open task, then those still allowed on the user's past answers, then
 // those on the case.
 func (loaded Loaded) allActions() []Action {
-	loaded = loaded.withSnapshot()
+	loaded = loaded.WithSnapshot()
 	var actions []Action
 	for _, t := range loaded.Tasks {
 		if t.Unfinished() {
@@ -121,7 +121,7 @@ func (loaded Loaded) answerActions(t record.Task) (actions []Action) {
 
 // TaskActions returns the actions on one task, its answers first.
 func (loaded Loaded) TaskActions(t record.Task) []Action {
-	loaded = loaded.withSnapshot()
+	loaded = loaded.WithSnapshot()
 	transferred, shared := loaded.privateFieldNotes(t)
 	actions := append(
 		loaded.answerActions(t),
@@ -164,7 +164,7 @@ func removeOperatorActions(actions []Action, who *access.Principal) []Action {
 // answerAction returns the action that gives one answer to a task. The action is marked as refused if it is
 // forbidden or blocked.
 func (loaded Loaded) answerAction(task record.Task, option procedure.Option) Action {
-	loaded = loaded.withSnapshot()
+	loaded = loaded.WithSnapshot()
 	stage, _ := loaded.Proc.Stage(task.Stage)
 	declared, _ := stage.Option(option.Answer)
 	if declared.SkipsForm { // the task may have opened before its stage had fields
@@ -203,14 +203,14 @@ func (loaded Loaded) answerAction(task record.Task, option procedure.Option) Act
 	}
 
 	o = loaded.authorize(o, loaded.ActorForTask(task))
-	if isDecidingTask(task) {
+	if IsDecidingTask(task) {
 		option.Publishes = declared.Publishes
 		o.isEnclosed = option.Publishes != procedure.Enclosed{}
 		o.Needs.PublicOpinion, o.Needs.PublicFiles = loaded.Proc.PublicAnswers.Of(task.Stage, option)
 		o.Needs.OpinionTitle = declared.OpinionTitle
 		o.Needs.AttachmentTitle = declared.AttachmentTitle
 	}
-	o.AllowsBatch = stage.AllowsBatch && option.IsPlainForward() && isDecidingTask(task)
+	o.AllowsBatch = stage.AllowsBatch && option.IsPlainForward() && IsDecidingTask(task)
 	if o.Allowed {
 		o.Needs.EarliestDay = loaded.earliestDay(task, option)
 		o.Needs.BeforeTask = loaded.daysBeforeTask(task, option)
@@ -242,11 +242,11 @@ func (loaded Loaded) answerAction(task record.Task, option procedure.Option) Act
 // returnTargets returns the earlier stages to which the case can be sent back from a task.
 func (loaded Loaded) returnTargets(t record.Task) []StageRef {
 	var refs []StageRef
-	i := slices.IndexFunc(loaded.snapshot.Tasks, func(o procedure.TaskSnapshot) bool { return o.Task == t.ID })
-	for _, name := range loaded.snapshot.Tasks[i].Back {
+	i := slices.IndexFunc(loaded.Snapshot.Tasks, func(o procedure.TaskSnapshot) bool { return o.Task == t.ID })
+	for _, name := range loaded.Snapshot.Tasks[i].Back {
 		title := name
-		if n := slices.IndexFunc(loaded.stages, func(s record.Stage) bool { return s.Stage == name }); n >= 0 {
-			title = loaded.stages[n].Title
+		if n := slices.IndexFunc(loaded.Stages, func(s record.Stage) bool { return s.Stage == name }); n >= 0 {
+			title = loaded.Stages[n].Title
 		}
 		refs = append(refs, StageRef{Stage: name, Title: title})
 	}

@@ -13,7 +13,7 @@ func mayBeRepublished(n record.Notice) bool { return n.Until != "" && !n.State.I
 // CaseActions returns the actions on the case as a whole. Those that the user may not perform are included,
 // marked as refused.
 func (loaded Loaded) CaseActions() []Action {
-	loaded = loaded.withSnapshot()
+	loaded = loaded.WithSnapshot()
 	actions := []Action{
 		loaded.withdrawAction(),
 		loaded.terminateAction(),
@@ -162,7 +162,7 @@ func (loaded Loaded) sendCopyAction() Action {
 func (loaded Loaded) pauseClockAction() Action {
 	o := loaded.caseAction(procedure.ActPause, Needs{Opinion: true}, "下一步：期限停止计算，直到恢复。")
 	for _, g := range procedure.PauseGrounds() {
-		if g != procedure.GroundOther || loaded.snapshot.CanPauseFor(g) {
+		if g != procedure.GroundOther || loaded.Snapshot.CanPauseFor(g) {
 			o.Needs.Ground = append(o.Needs.Ground, Ground{Ground: g, Title: procedure.GroundTitle(g)})
 		}
 	}

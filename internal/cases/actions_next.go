@@ -15,7 +15,7 @@ func (loaded Loaded) describeNextStep(option procedure.Option, task record.Task)
 	switch {
 	case option.Effect == procedure.Back:
 		return "下一步：退回所选环节。选择「逐级重审」，其后各环节重新办理；选择「直达本环节」，补办后直接返回本环节。其间修改申请表的，中间环节可能需重新办理。"
-	case !isDecidingTask(task):
+	case !IsDecidingTask(task):
 		return "下一步：交回原办理人决定。"
 	case task.Sign == procedure.ByQuorum:
 		stage, _ := loaded.Proc.Stage(task.Stage)
@@ -330,7 +330,7 @@ func isDetour(e procedure.GraphEdge, from *procedure.GraphStep) bool {
 // 同意 and only one step can follow. Otherwise it returns "".
 func (loaded Loaded) nameConsequence(option procedure.Option, t record.Task) string {
 	const longestVerdict = 4
-	decidesAlone := isDecidingTask(t) && (t.Sign == procedure.Single || t.Sign == procedure.Any)
+	decidesAlone := IsDecidingTask(t) && (t.Sign == procedure.Single || t.Sign == procedure.Any)
 	steps := loaded.Proc.Graph.Following(t.Stage, option.Answer)
 	switch {
 	case !decidesAlone, utf8.RuneCountInString(option.Label) > longestVerdict, option.To != nil, len(steps) != 1,

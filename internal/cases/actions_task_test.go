@@ -16,7 +16,7 @@ func TestWhoElseIsUrgedWithATask(t *testing.T) {
 	t.Parallel()
 	beside := func(s *sample) { s.other.Stage, s.other.State = "review", record.TaskOpen }
 	rule := ruleOf(t, func(s *sample) string {
-		return strings.Join(s.withSnapshot().otherTasksToUrge(*s.task), " ")
+		return strings.Join(s.WithSnapshot().otherTasksToUrge(*s.task), " ")
 	}, asFiler, beside)
 	rule.gives("decide", "the stage's other task")
 	rule.gives("", "another stage", func(s *sample) { s.other.Stage = "decide" })
@@ -53,7 +53,7 @@ func TestAnExtensionOfALegalPeriodIsAtMostItsLength(t *testing.T) {
 		s.deadlines[0].Deadline.Rule = calendar.Within(calendar.Workdays(5))
 	}
 	rule := ruleOf(t, func(s *sample) int {
-		return s.withSnapshot().extendAction(*s.task).Needs.Days
+		return s.WithSnapshot().extendAction(*s.task).Needs.Days
 	}, asOperator, timed)
 	rule.gives(5, "its clock")
 	rule.gives(procedure.MaxExtension, "a default", func(s *sample) { s.deadlines[0].Basis.Tag = rules.Default })

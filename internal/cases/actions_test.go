@@ -490,7 +490,7 @@ func TestActions(t *testing.T) {
 					State:    test.state,
 				},
 				Tasks:     append([]record.Task{test.task}, test.others...),
-				stages:    stages,
+				Stages:    stages,
 				deadlines: test.clocks,
 			}
 

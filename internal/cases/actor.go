@@ -26,7 +26,7 @@ func (loaded Loaded) chooseActor(c procedure.Command) procedure.Actor {
 	first := c.Actor
 	permitted := func(by procedure.Actor) bool {
 		c.Actor = by
-		no := loaded.snapshot.May(c)
+		no := loaded.Snapshot.May(c)
 		if no == nil {
 			no = loaded.requirePost(c)
 		}

@@ -27,11 +27,11 @@ type Amendment struct {
 // refused is the message of a refusal; err is an internal error. If the form is refused, the amendment stays open
 // for the user to finish.
 func (s *Service) Amend(ctx context.Context, a Amendment) (refused string, err error) {
-	return splitRefusal(s.openAndSubmitAmendment(ctx, a))
+	return SplitRefusal(s.openAndSubmitAmendment(ctx, a))
 }
 
 func (s *Service) openAndSubmitAmendment(ctx context.Context, a Amendment) error {
-	who, err := s.principalInActorPost(ctx, a.By)
+	who, err := s.PrincipalInActorPost(ctx, a.By)
 	if err != nil {
 		return err
 	}
@@ -44,7 +44,7 @@ func (s *Service) openAndSubmitAmendment(ctx context.Context, a Amendment) error
 
 	if task == "" {
 		open := CaseAction{Action: procedure.ActAmend, Stage: a.Stage}
-		if err := requireDone(s.ActOnCase(ctx, idempotency.ForKey(a.Key+".open"), a.Case, open)); err != nil {
+		if err := RequireDone(s.ActOnCase(ctx, idempotency.ForKey(a.Key+".open"), a.Case, open)); err != nil {
 			return err
 		}
 		if task, err = s.findOpenTask(ctx, access.Everything, a.Case, a.Stage); err != nil {
@@ -53,11 +53,11 @@ func (s *Service) openAndSubmitAmendment(ctx context.Context, a Amendment) error
 	}
 
 	answer := TaskAction{Action: procedure.ActAnswer, Answer: procedure.Submit, Opinion: a.Reason, Form: a.Form}
-	return requireDone(s.ActOnTask(ctx, idempotency.ForKey(a.Key+".answer"), task, answer))
+	return RequireDone(s.ActOnTask(ctx, idempotency.ForKey(a.Key+".answer"), task, answer))
 }
 
-// requireDone turns a pending action into ErrUnconfirmed, so that the caller tries again.
-func requireDone(result *ActionResult, err error) error {
+// RequireDone turns a pending action into ErrUnconfirmed, so that the caller tries again.
+func RequireDone(result *ActionResult, err error) error {
 	if err == nil && result.State == record.CommandPending {
 		return ErrUnconfirmed
 	}

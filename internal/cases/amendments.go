@@ -119,7 +119,7 @@ func (s *Service) blockOvertakenAnswers(
 	decided := map[string]record.Task{} // the latest task of each stage whose result is the answer to one task
 	for _, o := range tasks {
 		isOneOfSeveral := o.Sign.IsCosigned() || o.Sign == procedure.Collect || strings.Contains(o.Lane, ".")
-		if isDecidingTask(o) && !isOneOfSeveral && (o.Answer != "" || o.Unfinished()) {
+		if IsDecidingTask(o) && !isOneOfSeveral && (o.Answer != "" || o.Unfinished()) {
 			decided[o.Stage] = o
 		}
 	}
@@ -201,7 +201,7 @@ func (loaded Loaded) amendmentActions() (actions []Action) {
 		}
 
 		by := loaded.amendmentActor(stage.Name)
-		seat, snapshot := stage.DeciderFor(loaded.amendState.figures, by.Role), *loaded.snapshot
+		seat, snapshot := stage.DeciderFor(loaded.amendState.figures, by.Role), *loaded.Snapshot
 		snapshot.Units = loaded.amendState.decidingUnits(seat)
 		c := procedure.Command{Action: o.Action, Stage: o.Stage, Actor: by}
 		no := snapshot.May(c)
@@ -224,7 +224,7 @@ func (loaded Loaded) amendmentActions() (actions []Action) {
 }
 
 func (loaded Loaded) findAmendmentAction(stage string) (Action, error) {
-	actions := loaded.withSnapshot().amendmentActions()
+	actions := loaded.WithSnapshot().amendmentActions()
 	i := slices.IndexFunc(actions, func(o Action) bool { return o.Stage == stage })
 	if i < 0 {
 		return Action{}, procedure.NoAmendment(loaded.Proc)

@@ -52,7 +52,7 @@ func (loaded Loaded) earliestDay(t record.Task, option procedure.Option) calenda
 func (loaded Loaded) takesEarlierDay(t record.Task, option procedure.Option) bool {
 	stage, _ := loaded.Proc.Stage(t.Stage)
 	isReport := t.Set.Period != "" // it is handed in here
-	return loaded.Proc.AllowsEarlierDay(stage, option) && isDecidingTask(t) && !isReport
+	return loaded.Proc.AllowsEarlierDay(stage, option) && IsDecidingTask(t) && !isReport
 }
 
 // earliestDayOfTask returns the earliestDay of the given answer of t or, with NoAnswer, of any.
@@ -78,32 +78,33 @@ func (loaded Loaded) withEarlierDay(t record.Task, answer procedure.Answer, in *
 
 	switch {
 	case err != nil:
-		return loaded, errHappened("day", "「实际办理日期」格式有误，格式如 2026-10-26。")
+		return loaded, ErrHappened("day", "「实际办理日期」格式有误，格式如 2026-10-26。")
 	case day == today:
 		return loaded, nil
 	case day.After(today):
-		return loaded, errHappened("day", "「实际办理日期」不能晚于今天。")
+		return loaded, ErrHappened("day", "「实际办理日期」不能晚于今天。")
 	case in.isRepeated:
 	case earliest.IsZero():
-		return loaded, errHappened("day", "本环节在线上办理，或办件今日才到达本环节，办理日期不得早于今日。")
+		return loaded, ErrHappened("day", "本环节在线上办理，或办件今日才到达本环节，办理日期不得早于今日。")
 	case day.Before(earliest):
-		return loaded, errTooEarly(t, earliest)
+		return loaded, ErrTooEarly(t, earliest)
 	}
 
 	loaded.happened = &procedure.Happened{Day: day}
 	return loaded, nil
 }
 
-// errTooEarly refuses a day before earliest, the first one that the step of t can have.
-func errTooEarly(t record.Task, earliest calendar.Date) *procedure.Error {
+// ErrTooEarly refuses a day before earliest, the first one that the step of t can have.
+func ErrTooEarly(t record.Task, earliest calendar.Date) *procedure.Error {
 	why := "本环节最早可于该日办理，请核对日期。"
 	if earliest.Before(reachedDay(t)) {
 		why = "本环节所依据的申请、决定或公示于该日完成。"
 	}
-	return errHappened("day", "「实际办理日期」不能早于"+earliest.Long()+"："+why)
+	return ErrHappened("day", "「实际办理日期」不能早于"+earliest.Long()+"："+why)
 }
 
-func errHappened(field, message string) *procedure.Error {
+// ErrHappened refuses a field of HappenedInput.
+func ErrHappened(field, message string) *procedure.Error {
 	no := procedure.Invalidf("happened."+field, "%s", message)
 	no.Fields = []procedure.FieldError{{Path: no.Code, Code: no.Code, Message: message}}
 	return no
@@ -144,7 +145,7 @@ func (s *Service) checkFormOfTask(
 		return c, nil
 	}
 
-	isAvoided := func(f procedure.Finding) bool { return IsBlocking(f) && !hasBlockLike(then.check.Findings, f) }
+	isAvoided := func(f procedure.Finding) bool { return IsBlocking(f) && !HasBlockLike(then.check.Findings, f) }
 	if i := slices.IndexFunc(c.check.Findings, isAvoided); i >= 0 {
 		c.check.Findings[i].Message = procedure.FullStop(c.check.Findings[i].Message) + earlierDayHint
 	}
@@ -159,7 +160,7 @@ func (s *Service) addEarlierDay(ctx context.Context, loaded Loaded, t record.Tas
 	case b.Action != procedure.ActAnswer:
 		return nil
 	case b.Happened == nil && a.action.Needs.AsksDay && a.action.Needs.KnownDay.IsZero():
-		return errHappened("day", "本办件为事后登记，请填写本环节的「实际办理日期」。")
+		return ErrHappened("day", "本办件为事后登记，请填写本环节的「实际办理日期」。")
 	case b.Happened == nil:
 		return s.addRecordedDay(ctx, loaded, t, &a.Command)
 	case loaded.happened == nil: // the answer names today
@@ -190,7 +191,7 @@ func (s *Service) addEarlierDay(ctx context.Context, loaded Loaded, t record.Tas
 	superior, err := s.findSuperiorOfAnswer(ctx, loaded, t, a.Command.Actor)
 	why := "「" + t.Title + "」登记时已过期限，办理人说明已于" + procedure.WithoutWeekdays(day.Long()) + "办理"
 	a.Command.Confirmer = &procedure.Confirmer{Holder: superior, Why: why}
-	if no := loaded.snapshot.May(a.Command); no != nil { // a case has one confirmation at a time
+	if no := loaded.Snapshot.May(a.Command); no != nil { // a case has one confirmation at a time
 		return no
 	}
 
@@ -210,7 +211,7 @@ func (s *Service) addLateReason(
 		}
 	}
 	if reason == "" && isRequired {
-		return errHappened("reason", "请写明未及时登记的原因。")
+		return ErrHappened("reason", "请写明未及时登记的原因。")
 	}
 
 	a.Input.lateReason = reason
@@ -243,20 +244,20 @@ func (s *Service) addHeldFacts(ctx context.Context, loaded Loaded, t record.Task
 		return nil
 	}
 
-	past, err := s.loadPast(ctx, loaded)
+	past, err := s.LoadPast(ctx, loaded)
 	if err != nil {
 		return err
 	}
-	proposal := past.events[pending.Seq-1]
+	proposal := past.Events[pending.Seq-1]
 	if len(proposal.Fields) == 0 { // the answer has no form, and so no facts
 		return nil
 	}
 
 	var facts []json.RawMessage
 	for _, typed := range []time.Time{proposal.At, loaded.Now} {
-		who := loaded.filerOfTask(loaded.findTask(pending.Task), pending.By)
+		who := loaded.FilerOfTask(loaded.FindTask(pending.Task), pending.By)
 		who.Typed = typed
-		filing, _, err := past.intake.File(ctx, proposal.Fields, who,
+		filing, _, err := past.Intake.File(ctx, proposal.Fields, who,
 			procedure.Happened{Day: pending.HappenedOn}.Time())
 		if procedure.AsError(err) != nil { // the answer keeps the facts with which it was accepted
 			return nil
@@ -273,23 +274,9 @@ func (s *Service) addHeldFacts(ctx context.Context, loaded Loaded, t record.Task
 	return nil
 }
 
-// withProposedDay returns the record r of a proposal, completed if the proposal is an answer with an earlier day.
-func withProposedDay(r CorrectionRecord, proposal procedure.Event) CorrectionRecord {
-	var p procedure.Proposal
-	if json.Unmarshal(proposal.Data, &p) != nil || p.Happened == nil {
-		return r
-	}
-	day := describeDay("", "办理日期", calendar.DateOf(proposal.At), p.Happened.Day)
-	r.Reason, r.Changes = p.Happened.Reason, slices.Insert(r.Changes, 0, day)
-	return r
-}
-
-// describeDay returns the change of the day of a step.
-func describeDay(field, title string, was, is calendar.Date) procedure.ChangedValue {
-	return procedure.ChangedValue{
-		Field: field,
-		Title: title,
-		Was:   procedure.WithoutWeekdays(was.Long()),
-		Now:   procedure.WithoutWeekdays(is.Long()),
-	}
+// HasBlockLike reports whether found has a blocking finding with the code and the field of f.
+func HasBlockLike(found []procedure.Finding, f procedure.Finding) bool {
+	return slices.ContainsFunc(found, func(o procedure.Finding) bool {
+		return IsBlocking(o) && o.Code == f.Code && o.Field == f.Field
+	})
 }

@@ -54,12 +54,13 @@ func (s *Service) addBackfillCopy(
 
 	superior, err := s.findSuperiorOfAnswer(ctx, loaded, t, by)
 	if err == nil && !superior.IsMissing() {
-		c.BackfillCopy = new(newBackfillCopy(superior, t, c.Happened.Day))
+		c.BackfillCopy = new(NewBackfillCopy(superior, t, c.Happened.Day))
 	}
 	return err
 }
 
-func newBackfillCopy(superior procedure.Holder, t record.Task, day calendar.Date) procedure.Copied {
+// NewBackfillCopy returns the copy that tells the superior of an answer to t that is backfilled with a day.
+func NewBackfillCopy(superior procedure.Holder, t record.Task, day calendar.Date) procedure.Copied {
 	return procedure.Copied{
 		To:  superior,
 		Why: "「" + t.Title + "」登记时已过期限，实际办理日期为" + procedure.WithoutWeekdays(day.Long()) + "，记为事后补录",
@@ -73,8 +74,7 @@ func (s *Service) findSuperiorOfAnswer(
 	if by.IsSystem() {
 		by = procedure.Actor{Unit: t.Holder.Unit, Role: t.Post().Role}
 	}
-	search := assessment{Service: s, casePast: casePast{Loaded: loaded}, impact: impact{by: by}}
-	return search.findSuperior(ctx, t.Stage)
+	return s.FindConfirmerAbove(ctx, loaded, by, procedure.Holder{Unit: by.Unit, Role: by.Role}, t.Stage)
 }
 
 // findLateReason returns the last reason that an answer in the case has given for its late entry, or "".

@@ -34,7 +34,7 @@ func (loaded Loaded) daysBeforeTask(t record.Task, option procedure.Option) *Day
 	if !loaded.takesEarlierDay(t, option) {
 		return nil
 	}
-	days := DaysBeforeTask{EarliestDay: loaded.firstDayOfStep(t), ReachedDay: reachedDay(t)}
+	days := DaysBeforeTask{EarliestDay: loaded.FirstDayOfStep(t), ReachedDay: reachedDay(t)}
 	if !days.EarliestDay.Before(days.ReachedDay) {
 		return nil
 	}
@@ -58,8 +58,8 @@ func (loaded Loaded) firstDayOfAnswer(t record.Task, answer procedure.Answer) ca
 	return calendar.Date{}
 }
 
-// firstDayOfStep returns the first day on which the step of t can have been taken.
-func (loaded Loaded) firstDayOfStep(t record.Task) calendar.Date {
+// FirstDayOfStep returns the first day on which the step of t can have been taken.
+func (loaded Loaded) FirstDayOfStep(t record.Task) calendar.Date {
 	if stage, _ := loaded.Proc.Stage(t.Stage); stage.HearsOthers() {
 		return reachedDay(t)
 	}

@@ -104,21 +104,21 @@ var errUnexpectedForm = procedure.Invalidf("form.unexpected", "仅申请单位�
 // takesForm reports whether the holder of a task answers it by filling in or editing the case's form.
 func (loaded Loaded) takesForm(t record.Task) bool {
 	stage, _ := loaded.Proc.Stage(t.Stage)
-	return stage.EditsForm && isDecidingTask(t)
+	return stage.EditsForm && IsDecidingTask(t)
 }
 
 // requestsSupplement reports whether an answer sends the form to another seat for a supplement (补正).
 func (loaded Loaded) requestsSupplement(t record.Task, o procedure.Option) bool {
 	here, _ := loaded.Proc.Stage(t.Stage)
-	return isDecidingTask(t) && o.Opinion && slices.ContainsFunc(o.Then, func(name string) bool {
+	return IsDecidingTask(t) && o.Opinion && slices.ContainsFunc(o.Then, func(name string) bool {
 		stage, _ := loaded.Proc.Stage(name)
 		return stage.EditsForm && !stage.Revises() && !stage.Decides && stage.Seat != here.Seat
 	})
 }
 
-// loadFilingView returns a case's form with its layout, versions, attachments and warnings. Hidden fields are still
+// LoadFilingView returns a case's form with its layout, versions, attachments and warnings. Hidden fields are still
 // included: see filterFiling.
-func (s *Service) loadFilingView(ctx context.Context, loaded Loaded) (FilingView, error) {
+func (s *Service) LoadFilingView(ctx context.Context, loaded Loaded) (FilingView, error) {
 	filing, err := s.Reader.CaseFiling(ctx, loaded.Case.Number)
 	if err != nil {
 		return FilingView{}, err
@@ -174,7 +174,7 @@ func (loaded Loaded) applyAnswerForm(t record.Task, stored, sent json.RawMessage
 	if sent, err = copyFields(current, sent, hidden); err != nil {
 		return procedure.Written{}, err
 	}
-	return loaded.Proc.Write(t.Stage, current, restoreNames(current, sent, loaded.withheld.Names))
+	return loaded.Proc.Write(t.Stage, current, RestoreNames(current, sent, loaded.Withheld.Names))
 }
 
 // formEditing is what every check of a task's form starts from.
@@ -243,7 +243,7 @@ func (s *Service) validateEdit(ctx context.Context, editing formEditing, sent js
 
 	c, who := answerForm{form: written.Form}, loaded.formFiler(task)
 	check, err := intake.Check(ctx, c.form, who, loaded.actTime())
-	check.Findings = withUnitFindings(loaded.maskNames(check.Findings, stored), c.form, who.Actor, units, false)
+	check.Findings = WithUnitFindings(loaded.MaskNames(check.Findings, stored), c.form, who.Actor, units, false)
 	if c.check, err = mergeFindings(check, err, written.Refused); err != nil {
 		return answerForm{}, err
 	}
@@ -262,17 +262,17 @@ func (s *Service) validateEdit(ctx context.Context, editing formEditing, sent js
 		})
 	}
 
-	c.warnings = filterDoubts(c.check.Findings)
+	c.warnings = FilterDoubts(c.check.Findings)
 	c.check.OK = !slices.ContainsFunc(c.check.Findings, IsBlocking)
 	if unchanged || !c.check.OK {
 		return c, nil
 	}
-	if c.form, err = withDerivedFields(c.form, check.Derived); err != nil {
+	if c.form, err = WithDerivedFields(c.form, check.Derived); err != nil {
 		return answerForm{}, err
 	}
 
 	focused, _ := loaded.Proc.Focus(task.Stage, task.Set, stored, stored)
-	broken, err := s.findBrokenRules(ctx, loaded, intake, task, focused, c.form)
+	broken, err := s.Assessor.FindBrokenRules(ctx, loaded, intake, task, focused, c.form)
 	if err != nil || len(broken) > 0 {
 		c.check.Findings, c.check.OK = append(c.check.Findings, broken...), false
 		return c, err
@@ -303,8 +303,8 @@ func (e formEditing) completeAmendment(ctx context.Context, c answerForm) (answe
 	return c, err
 }
 
-// withDerivedFields returns the form with the fields that its intake has computed. A nil value removes its field.
-func withDerivedFields(form json.RawMessage, derived map[string]any) (json.RawMessage, error) {
+// WithDerivedFields returns the form with the fields that its intake has computed. A nil value removes its field.
+func WithDerivedFields(form json.RawMessage, derived map[string]any) (json.RawMessage, error) {
 	if len(derived) == 0 {
 		return form, nil
 	}
@@ -330,21 +330,21 @@ func withDerivedFields(form json.RawMessage, derived map[string]any) (json.RawMe
 // another holds the task.
 func (loaded Loaded) formFiler(t record.Task) procedure.Filer {
 	by, _ := loaded.Who.ActorFor(t.Holder, loaded.Case.Kind)
-	who := loaded.filerOfTask(t, by)
+	who := loaded.FilerOfTask(t, by)
 	if loaded.happened != nil {
 		who.Typed = loaded.Now
 	}
 	return who
 }
 
-// filerOfTask is formFiler for the answer of by.
-func (loaded Loaded) filerOfTask(t record.Task, by procedure.Actor) procedure.Filer {
+// FilerOfTask is formFiler for the answer of by.
+func (loaded Loaded) FilerOfTask(t record.Task, by procedure.Actor) procedure.Filer {
 	stage, _ := loaded.Proc.Stage(t.Stage)
 	by.Unit, by.Role = loaded.Case.Unit, stage.Seat.Role
 	return procedure.Filer{
 		Actor:     by,
 		District:  loaded.Case.District,
-		Rules:     loaded.filed,
+		Rules:     loaded.Filed,
 		Case:      loaded.Case.Number,
 		Filed:     loaded.Case.StartedAt,
 		Stage:     t.Stage,
@@ -405,10 +405,10 @@ func (s *Service) checkAnswerForm(
 
 	c, err := s.checkFormOfTask(ctx, loaded, t, form)
 	if why, isRefused := c.check.Refuses[o.Answer]; isRefused && err == nil {
-		return c, blockedFilingError(hook.Check{Findings: []procedure.Finding{why}})
+		return c, BlockedFilingError(hook.Check{Findings: []procedure.Finding{why}})
 	}
 	if err == nil && !c.check.OK {
-		err = cmp.Or(loaded.refusalMatchingFinding(t, c.check), blockedFilingError(c.check))
+		err = cmp.Or(loaded.refusalMatchingFinding(t, c.check), BlockedFilingError(c.check))
 	}
 	if err == nil && declared.NeedsChange && c.amended == nil {
 		err = procedure.Invalidf("amend.unchanged", "各项内容均与现有的相同，不能答复「%s」。无需变更的，请选择其他答复。",
@@ -509,5 +509,5 @@ func (s *Service) checkStoredForm(
 		return nil, loaded.refusalMatchingFinding(t, c.check)
 	}
 
-	return nil, blockedFilingError(c.check)
+	return nil, BlockedFilingError(c.check)
 }

@@ -25,7 +25,7 @@ func reviewAsks(editing procedure.Editing) func(*workplace) {
 			intake.Check = func(_ context.Context, form []byte, _ procedure.Filer, _ time.Time,
 			) (hook.Check, error) {
 				var found procedure.Findings
-				if string(decodeFields(form)["amount"]) == "0" {
+				if string(DecodeFields(form)["amount"]) == "0" {
 					found.Block("amount.zero", "amount", "金额不能为零")
 				}
 				return hook.Check{OK: len(found) == 0, Findings: found}, nil
@@ -69,7 +69,7 @@ func TestWhichFormsAnAnswerMayBring(t *testing.T) {
 	amends := func(w *workplace) {
 		w.Stage("review").Amends, w.service.Lists = &procedure.Amendment{}, waitingLists{}
 	}
-	blocked := procedure.AsError(blockedFilingError(hook.Check{
+	blocked := procedure.AsError(BlockedFilingError(hook.Check{
 		Findings: []procedure.Finding{{Level: procedure.Block, Code: "amount.zero"}},
 	})).Code
 
@@ -164,7 +164,7 @@ func TestWhenACaseHasReachedAStage(t *testing.T) {
 
 func TestDerivedFieldsAreSetOrRemoved(t *testing.T) {
 	t.Parallel()
-	form, err := withDerivedFields([]byte(`{"amount":1,"tier":2,"total":3}`), map[string]any{"tier": nil, "total": 4})
+	form, err := WithDerivedFields([]byte(`{"amount":1,"tier":2,"total":3}`), map[string]any{"tier": nil, "total": 4})
 
 	require.NoError(t, err)
 	assert.JSONEq(t, `{"amount":1,"total":4}`, string(form))
@@ -236,7 +236,7 @@ func intakeFinds(find func(amount string, who procedure.Filer, now time.Time) pr
 		w.SetIntake(func(intake *hook.Intake) {
 			intake.Check = func(_ context.Context, form []byte, who procedure.Filer, now time.Time,
 			) (hook.Check, error) {
-				return hook.Check{Findings: find(string(decodeFields(form)["amount"]), who, now)}, nil
+				return hook.Check{Findings: find(string(DecodeFields(form)["amount"]), who, now)}, nil
 			}
 		})
 	}

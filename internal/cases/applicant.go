@@ -26,7 +26,7 @@ func (s *Service) PrepareResidentSupplement(
 	loaded.Who = access.From(ctx)
 	c, err := s.checkEditedForm(ctx, loaded, t, form)
 	if err == nil && !c.check.OK {
-		err = blockedFilingError(c.check)
+		err = BlockedFilingError(c.check)
 	}
 	if err != nil || c.amended == nil {
 		return record.Command{}, err

@@ -288,7 +288,7 @@ func (s *Service) offerUrging(a *Awaited, who *access.Principal, t notify.Remind
 		return
 	}
 
-	if o := loaded.withSnapshot().urgeAction(t.Task); !o.Irrelevant {
+	if o := loaded.WithSnapshot().urgeAction(t.Task); !o.Irrelevant {
 		a.MayUrge, a.WhyNot = o.Allowed, o.WhyNot
 	}
 }

@@ -117,7 +117,7 @@ func (s *Service) addBriefs(ctx context.Context, current Loaded, d *CaseDetail, 
 			}
 			briefs[key] = brief
 		}
-		seen := current.lastAnswerOf(t.Holder)
+		seen := current.LastAnswerOf(t.Holder)
 		if !current.Proc.NamesShownFields() {
 			brief.Fields = current.listUnseenFields(d.Filing, seen)
 		}
@@ -216,8 +216,8 @@ func (loaded Loaded) briefing(filing FilingView, stage string, events []procedur
 	}
 }
 
-// lastAnswerOf returns the event with which a post last answered a task of the case, or 0.
-func (loaded Loaded) lastAnswerOf(post procedure.Holder) (seq int64) {
+// LastAnswerOf returns the event with which a post last answered a task of the case, or 0.
+func (loaded Loaded) LastAnswerOf(post procedure.Holder) (seq int64) {
 	for _, t := range loaded.Tasks {
 		if t.State == record.TaskDone && t.Holder.Unit == post.Unit && t.Holder.Role == post.Role &&
 			t.Holder.User == post.User {
@@ -230,11 +230,11 @@ func (loaded Loaded) lastAnswerOf(post procedure.Holder) (seq int64) {
 // listUnseenFields returns the sorted names of the application's fields, and of the fields that have changed after the
 // event numbered seen. It omits fields without a value.
 func (loaded Loaded) listUnseenFields(filing FilingView, seen int64) []string {
-	now := decodeFields(filing.Form)
+	now := DecodeFields(filing.Form)
 	was := now
 	for i, v := range filing.Versions {
 		if i == 0 || v.Seq <= seen {
-			was = decodeFields(v.Form)
+			was = DecodeFields(v.Form)
 		}
 	}
 
@@ -250,7 +250,8 @@ func (loaded Loaded) listUnseenFields(filing FilingView, seen int64) []string {
 	return fields
 }
 
-func decodeFields(form json.RawMessage) (fields map[string]json.RawMessage) {
+// DecodeFields returns the fields of a stored form by name.
+func DecodeFields(form json.RawMessage) (fields map[string]json.RawMessage) {
 	_ = json.Unmarshal(form, &fields) // a stored form is an object
 	return fields
 }

@@ -201,13 +201,13 @@ func (s *Service) runBlockingCheck(
 ) (hook.Check, error) {
 	check, err := intake.Check(ctx, form, who, s.Clock.Now())
 	if err == nil && slices.ContainsFunc(check.Findings, IsBlocking) {
-		err = blockedFilingError(check)
+		err = BlockedFilingError(check)
 	}
 	return check, err
 }
 
-// blockedFilingError returns the refusal that lists the blocking findings of a check as field errors.
-func blockedFilingError(c hook.Check) error {
+// BlockedFilingError returns the refusal that lists the blocking findings of a check as field errors.
+func BlockedFilingError(c hook.Check) error {
 	p := procedure.Invalidf("case.blocked", "申请未通过填写检查，暂无法提交。请按提示修改。")
 	for _, f := range c.Findings {
 		if !IsBlocking(f) {

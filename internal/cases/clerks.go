@@ -169,7 +169,7 @@ func (loaded Loaded) whyPartyToClericalWork(user record.User) string {
 		stage, _ := loaded.Proc.Stage(name)
 		excluded := slices.Concat(stage.Excludes, loaded.Proc.Clerks.Excludes)
 		excluded = slices.DeleteFunc(excluded, func(k procedure.PartyKind) bool { return k == loaded.clerkingParty })
-		parties := procedure.NewRecusal(loaded.Case.Filer(), false, excluded, loaded.parties)
+		parties := procedure.NewRecusal(loaded.Case.Filer(), false, excluded, loaded.Parties)
 		if why := parties.Reason(person, loaded.clerkUnit.Code); why != "" {
 			return why
 		}

@@ -24,7 +24,7 @@ func (loaded Loaded) isOpenToClerks(t record.Task) bool {
 
 // isWithOrganiser reports whether the organiser's post holds a task, and gives more than an opinion in it.
 func (loaded Loaded) isWithOrganiser(t record.Task) bool {
-	return t.Holder.User == "" && t.Holder.IsSame(loaded.organiser()) && isDecidingTask(t)
+	return t.Holder.User == "" && t.Holder.IsSame(loaded.organiser()) && IsDecidingTask(t)
 }
 
 // TasksOpenToClerks returns the tasks of a case that its clerks may answer now. It needs no session, and does not apply
@@ -97,7 +97,7 @@ func (loaded Loaded) checkClerkAnswer(t record.Task, answer procedure.Answer) *p
 func (loaded Loaded) withClerkNote(said wording.Sentence) wording.Sentence {
 	i := slices.IndexFunc(loaded.Tasks, func(t record.Task) bool {
 		isForAnyClerk := loaded.isOpenToClerks(t) && t.Stage != voting.SecondEntryStage
-		return t.State == record.TaskOpen && isForAnyClerk && !loaded.waitsForCorrection(t)
+		return t.State == record.TaskOpen && isForAnyClerk && !loaded.WaitsForCorrection(t)
 	})
 	if !loaded.hasAbleClerks || i < 0 {
 		return said

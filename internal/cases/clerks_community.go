@@ -32,7 +32,7 @@ func (s *Service) loadClerkUnit(ctx context.Context, loaded Loaded) (record.Unit
 // communityPost returns the post of the community that a stage asks. Its Role is empty if the stage asks none.
 func (loaded Loaded) communityPost(name string) procedure.Holder {
 	stage, _ := loaded.Proc.Stage(name)
-	return postIn(loaded.clerkUnit, stage.CommunityRole(loaded.filed.Figures))
+	return postIn(loaded.clerkUnit, stage.CommunityRole(loaded.Filed.Figures))
 }
 
 // streetPost returns the post that does the community's tasks for which there is nobody else.
@@ -93,7 +93,7 @@ func (s *Service) AssignClerkedTask(
 // listClerksAt returns today's clerks without those whom a stage excludes as parties.
 func (loaded Loaded) listClerksAt(name string) []record.Clerk {
 	stage, _ := loaded.Proc.Stage(name)
-	parties := procedure.NewRecusal(loaded.Case.Filer(), false, stage.Excludes, loaded.parties)
+	parties := procedure.NewRecusal(loaded.Case.Filer(), false, stage.Excludes, loaded.Parties)
 	return slicex.Filter(loaded.clerks, func(c record.Clerk) bool {
 		return c.Active && parties.Reason(procedure.Person{User: c.User}, loaded.clerkUnit.Code) == ""
 	})
@@ -145,7 +145,7 @@ func (s *Service) planMoveToStreet(
 // isClerkedTask reports whether an open task of the community follows the clerks. One that its holder has handed on
 // stays where it is, unless it has gone to a clerk.
 func (loaded Loaded) isClerkedTask(t record.Task) bool {
-	if !loaded.Proc.Clerks.HoldTasks || !t.Unfinished() || !isDecidingTask(t) {
+	if !loaded.Proc.Clerks.HoldTasks || !t.Unfinished() || !IsDecidingTask(t) {
 		return false
 	}
 
@@ -241,7 +241,7 @@ func (s *Service) warnOfClerksAsParties(
 		return nil, nil
 	}
 	read := func() (json.RawMessage, error) { return form, nil }
-	if loaded.parties, err = s.loadParties(ctx, loaded.Proc, loaded.Case.Number, read); err != nil {
+	if loaded.Parties, err = s.loadParties(ctx, loaded.Proc, loaded.Case.Number, read); err != nil {
 		return nil, err
 	}
 

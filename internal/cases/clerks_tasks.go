@@ -44,7 +44,7 @@ type Receivers struct {
 // isClerical reports whether the holder of a task needs the rights of an organiser or a clerk. A helper and an added
 // signer only give an opinion.
 func (loaded Loaded) isClerical(t record.Task) bool {
-	return loaded.Proc.Clerks.IsClerical(t.Stage) && isDecidingTask(t)
+	return loaded.Proc.Clerks.IsClerical(t.Stage) && IsDecidingTask(t)
 }
 
 // isAbleByPost reports whether one of some posts has the rights that a clerical task needs.
@@ -93,7 +93,7 @@ func (s *Service) TaskReceivers(ctx context.Context, id string) (*Receivers, err
 	if err != nil {
 		return nil, err
 	}
-	if refusal := loaded.withSnapshot().reassignAction(t, procedure.ActTransfer, "").refusal; refusal != nil {
+	if refusal := loaded.WithSnapshot().reassignAction(t, procedure.ActTransfer, "").refusal; refusal != nil {
 		return nil, refusal
 	}
 	if !loaded.isClerical(t) {

@@ -37,9 +37,9 @@ func (s *Service) computeAndStore(ctx context.Context, a Application, check hook
 		return nil, err
 	}
 	if len(check.Derived) > 0 && slices.ContainsFunc(check.Findings, IsBlocking) {
-		return nil, blockedFilingError(check)
+		return nil, BlockedFilingError(check)
 	}
-	if a.Form, err = withDerivedFields(a.Form, check.Derived); err != nil {
+	if a.Form, err = WithDerivedFields(a.Form, check.Derived); err != nil {
 		return nil, err
 	}
 	return s.storeStartCommand(ctx, a, check)

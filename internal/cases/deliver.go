@@ -104,7 +104,7 @@ func (s *Service) Store(ctx context.Context, call idempotency.Call, c record.Com
 
 // StoreAndDeliver stores a command with the user's input, sends it to the workflow and returns the result.
 func (s *Service) StoreAndDeliver(
-	ctx context.Context, call idempotency.Call, kase record.Case, t *record.Task, c procedure.Command, w input,
+	ctx context.Context, call idempotency.Call, kase record.Case, t *record.Task, c procedure.Command, w Input,
 ) (*ActionResult, error) {
 	stored, err := s.storeWithInput(ctx, call, kase, t, c, w)
 	if err != nil {
@@ -115,20 +115,20 @@ func (s *Service) StoreAndDeliver(
 
 // storeWithInput stores a command with the user's input. If the store refuses it, the input may be saved as a draft.
 func (s *Service) storeWithInput(
-	ctx context.Context, call idempotency.Call, kase record.Case, t *record.Task, c procedure.Command, w input,
+	ctx context.Context, call idempotency.Call, kase record.Case, t *record.Task, c procedure.Command, w Input,
 ) (*record.Command, error) {
 	c.Head = kase.Seq
 	stored, err := s.Store(ctx, call, record.Command{
 		Command:       c,
 		Opinion:       strings.TrimSpace(w.Opinion),
-		Fields:        w.fields,
-		Files:         record.AppendAttachmentIDs(w.files, w.formAttachments),
-		Papers:        w.formAttachments,
-		Persons:       w.persons,
-		Warnings:      w.warnings,
-		EndedDoubts:   w.endedDoubts,
-		NoticeTexts:   w.noticeTexts,
-		Opinions:      w.opinions,
+		Fields:        w.Fields,
+		Files:         record.AppendAttachmentIDs(w.Files, w.FormAttachments),
+		Papers:        w.FormAttachments,
+		Persons:       w.Persons,
+		Warnings:      w.Warnings,
+		EndedDoubts:   w.EndedDoubts,
+		NoticeTexts:   w.NoticeTexts,
+		Opinions:      w.Opinions,
 		LateReason:    w.lateReason,
 		ToldOfPayment: w.toldOfPayment,
 		SecondPerson:  w.secondPerson,
@@ -288,7 +288,7 @@ func (s *Service) sendForUser(ctx context.Context, c record.Command, t *record.T
 		if now, err := s.Reader.Task(ctx, access.From(ctx).Scope, c.Task); err == nil {
 			t = &now
 		}
-		typed := input{Opinion: c.Opinion, files: c.Files, fields: c.TypedFields()}
+		typed := Input{Opinion: c.Opinion, Files: c.Files, Fields: c.TypedFields()}
 		return procedure.AsError(s.saveDraftOnRefusal(ctx, c.Case, t, typed, refusal))
 	})
 }

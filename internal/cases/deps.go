@@ -25,7 +25,6 @@ import (
 	"gongzhi/internal/procedure/claims"
 	"gongzhi/internal/procedure/flow"
 	"gongzhi/internal/procedure/hook"
-	"gongzhi/internal/procedure/schedule"
 	"gongzhi/internal/record"
 	"gongzhi/internal/staff/vacancy"
 	"gongzhi/rules"
@@ -45,7 +44,8 @@ type Service struct {
 	Blobs     Blobs
 	Inbox     Inbox
 	Engine    Engine
-	Simulator Simulator
+	// Assessor is the service of package corrections, which is built on this one.
+	Assessor  Assessor
 	Reseating Reseating
 	Settings  sweep.Settings
 
@@ -307,14 +307,6 @@ type Engine interface {
 	Send(ctx context.Context, c record.Command) (procedure.Receipt, error)
 	// Position asks a running case of a definition where it stands.
 	Position(ctx context.Context, number string) (flow.Position, error)
-}
-
-// Simulator runs a case's workflow in memory.
-type Simulator interface {
-	// Effects returns what the commands of a correction would do to a running case. form is the corrected one.
-	Effects(
-		ctx context.Context, f procedure.Filing, form json.RawMessage, commands []procedure.Command,
-	) (schedule.Effects, error)
 }
 
 // Blobs is a content-addressed blob store. A *blob.Bucket needs a small adapter to implement it.

@@ -32,7 +32,7 @@ func (s *Service) Counts(ctx context.Context, who *access.Principal) (record.Cou
 // Desk returns a case's current state for the session: its deadlines, and its open tasks with their blocked answers.
 func (s *Service) Desk(ctx context.Context, number string) (Desk, error) {
 	loaded, err := s.Load(ctx, number)
-	loaded = loaded.withSnapshot()
+	loaded = loaded.WithSnapshot()
 	d := Desk{Deadlines: loaded.deadlines}
 	for _, t := range loaded.Tasks {
 		if !t.Unfinished() {

@@ -104,7 +104,7 @@ func (b *detailBuilder) addCase(ctx context.Context) error {
 		Clerks:    b.loaded.clerks,
 		Copies:    []record.Copy{},
 		Abridged:  b.abridged,
-		Stages:    b.loaded.stages,
+		Stages:    b.loaded.Stages,
 		Actions:   actionViews(removeOperatorActions(b.latest.allActions(), b.loaded.Who)),
 		Tasks:     []TaskView{},
 		ReadsOnly: b.loaded.Who.ReadsOnly(),
@@ -137,7 +137,7 @@ func (b *detailBuilder) addTasks(ctx context.Context) error {
 	}
 
 	if b.abridged {
-		b.detail.Stages = slices.DeleteFunc(slices.Clone(b.loaded.stages), b.loaded.hasNoTask)
+		b.detail.Stages = slices.DeleteFunc(slices.Clone(b.loaded.Stages), b.loaded.hasNoTask)
 	}
 	return nil
 }
@@ -216,7 +216,7 @@ func (b *detailBuilder) addNotices(ctx context.Context) error {
 // addFiling adds the whole application. applyHiddenFields later removes what the user may not read.
 func (b *detailBuilder) addFiling(ctx context.Context) error {
 	var err error
-	if b.detail.Filing, err = b.service.loadFilingView(ctx, b.loaded); err != nil {
+	if b.detail.Filing, err = b.service.LoadFilingView(ctx, b.loaded); err != nil {
 		return err
 	}
 	b.detail.Filing.Warnings, err = b.service.Invoices().
@@ -302,7 +302,7 @@ func (b *detailBuilder) applyHiddenFields(ctx context.Context) error {
 	}
 
 	hidden = b.loaded.withoutShared(hidden, b.detail.Filing.Form)
-	b.detail.Filing, err = b.service.filterFiling(ctx, b.loaded, b.detail.Filing, hidden)
+	b.detail.Filing, err = b.service.FilterFiling(ctx, b.loaded, b.detail.Filing, hidden)
 	return err
 }
 
@@ -338,7 +338,7 @@ func (b *detailBuilder) addRemainingWork(ctx context.Context) error {
 // explainUnrecorded says why the page lacks the private fields, if the reading cannot be recorded. It removes the
 // actions, since a form that was sent back without these fields would clear them.
 func (b *detailBuilder) explainUnrecorded(context.Context) error {
-	if b.loaded.isUnrecorded {
+	if b.loaded.IsUnrecorded {
 		b.detail.Unrecorded = unrecordedNote
 		b.detail.Actions = []ActionView{}
 	}

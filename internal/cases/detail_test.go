@@ -40,14 +40,14 @@ func TestWhichExtrasThePageOfACaseOffers(t *testing.T) {
 
 func TestAnAbridgedCaseKeepsOnlyTheRoundsOfItsCurrentTasks(t *testing.T) {
 	t.Parallel()
-	loaded := newSample().withSnapshot()
+	loaded := newSample().WithSnapshot()
 	loaded.superseded = []int{0}
 
 	current := loaded.withoutSuperseded()
 
 	assert.Equal(t, "decide", joinTaskIDs(current.Tasks))
 	assert.Empty(t, current.superseded)
-	assert.Nil(t, current.snapshot, "it must be built from the remaining tasks")
+	assert.Nil(t, current.Snapshot, "it must be built from the remaining tasks")
 	assert.False(t, current.hasNoTask(record.Stage{Stage: "decide", Round: 1}))
 	assert.True(t, current.hasNoTask(record.Stage{Stage: "decide", Round: 2}))
 	assert.True(t, current.hasNoTask(record.Stage{Stage: "review", Round: 1}))

@@ -30,7 +30,7 @@ func (s *Service) LoadDocumentCase(ctx context.Context, loaded Loaded) (c docume
 	if err != nil {
 		return c, err
 	}
-	if c.Form, err = omitMembers(withoutNames(current, loaded.withheld.Names), c.Hidden); err != nil {
+	if c.Form, err = omitMembers(withoutNames(current, loaded.Withheld.Names), c.Hidden); err != nil {
 		return c, err
 	}
 

@@ -20,8 +20,8 @@ type AnswerDoubt struct {
 	Irregular bool   `json:"irregular,omitempty" doc:"whether the warning says that something which has happened broke a rule"`
 }
 
-// filterDoubts returns the findings that are marked as doubts: warnings that staff should verify before answering.
-func filterDoubts(found []procedure.Finding) []procedure.Finding {
+// FilterDoubts returns the findings that are marked as doubts: warnings that staff should verify before answering.
+func FilterDoubts(found []procedure.Finding) []procedure.Finding {
 	return slices.DeleteFunc(slices.Clone(found), func(f procedure.Finding) bool { return !f.Doubt })
 }
 
@@ -82,7 +82,7 @@ func (s *Service) loadStandingDoubts(ctx context.Context, loaded Loaded, hidden 
 			continue
 		}
 
-		task := loaded.findTask(entry.Task)
+		task := loaded.FindTask(entry.Task)
 		for _, found := range entry.Warnings {
 			isRepeated := slices.ContainsFunc(standing, func(d standingDoubt) bool { return d.SaysSame(found) })
 			if !isRepeated && !s.isJudgedAgain(loaded, found, entry.Seq) {
@@ -100,7 +100,7 @@ func (s *Service) isEntryReplaced(ctx context.Context, loaded Loaded, entry reco
 		return false, nil
 	}
 
-	task := loaded.findTask(entry.Task)
+	task := loaded.FindTask(entry.Task)
 	stage, _ := loaded.Proc.Stage(task.Stage)
 	isApplication := entry.Type == procedure.CaseStarted || (entry.Amends && rewritesApplication(stage))
 	if !isApplication {

@@ -23,7 +23,7 @@ type KeptAnswer struct {
 const formSavedMessage = "已填内容已保存为草稿，再次打开本待办时可继续填写。"
 
 // saveAnswerDraft stores the user's input as a draft, replacing an earlier draft for the same task.
-func (s *Service) saveAnswerDraft(ctx context.Context, number string, t *record.Task, w input) error {
+func (s *Service) saveAnswerDraft(ctx context.Context, number string, t *record.Task, w Input) error {
 	written := w.draftCommand()
 	written.Case = number
 	written.Actor = access.From(ctx).Actor()
@@ -39,17 +39,17 @@ func (s *Service) saveAnswerDraft(ctx context.Context, number string, t *record.
 }
 
 // draftCommand returns the input as the command that a draft stores, with the form as typed.
-func (w input) draftCommand() record.Command {
-	if len(w.form) > 0 || w.assessed {
-		w.fields = w.form
+func (w Input) draftCommand() record.Command {
+	if len(w.form) > 0 || w.Assessed {
+		w.Fields = w.form
 	}
-	return record.Command{Opinion: w.Opinion, Files: w.files, Fields: w.fields}
+	return record.Command{Opinion: w.Opinion, Files: w.Files, Fields: w.Fields}
 }
 
 // saveDraftOnRefusal saves the input w as a draft if err rejects a submitted form, or is a conflict that a
 // person's input has met (except ErrKeyReused). It then returns err with a note on what was saved. It returns
 // any other err unchanged.
-func (s *Service) saveDraftOnRefusal(ctx context.Context, number string, t *record.Task, w input, err error) error {
+func (s *Service) saveDraftOnRefusal(ctx context.Context, number string, t *record.Task, w Input, err error) error {
 	refusal := procedure.AsError(err)
 	if refusal == nil {
 		return err
@@ -110,7 +110,7 @@ func (s *Service) loadLooseFiles(ctx context.Context, ids []string) ([]record.At
 // layout and draft.
 func (s *Service) completeTaskView(ctx context.Context, loaded Loaded, v TaskView) (TaskView, error) {
 	v, err := s.withSubject(ctx, v)
-	if err != nil || loaded.isUnrecorded {
+	if err != nil || loaded.IsUnrecorded {
 		return v, err
 	}
 
@@ -146,7 +146,7 @@ func (s *Service) completeTaskView(ctx context.Context, loaded Loaded, v TaskVie
 		return v, err
 	}
 
-	v.Kept.Form, err = loaded.restoreTypedForm(v.Task, withoutNames(v.Kept.Form, loaded.withheld.Names))
+	v.Kept.Form, err = loaded.restoreTypedForm(v.Task, withoutNames(v.Kept.Form, loaded.Withheld.Names))
 	loaded.Reading(ctx).NoteForm(v.Kept.Form)
 	return v, err
 }

@@ -105,7 +105,7 @@ func (s *Service) Events(ctx context.Context, number string, afterSeq int64, lim
 func (s *Service) addNamedTasks(ctx context.Context, loaded Loaded, events []procedure.Event) ([]record.Task, error) {
 	for _, e := range events {
 		var p procedure.Tasked
-		if json.Unmarshal(e.Data, &p) != nil || p.Task == "" || loaded.findTask(p.Task).ID != "" {
+		if json.Unmarshal(e.Data, &p) != nil || p.Task == "" || loaded.FindTask(p.Task).ID != "" {
 			continue
 		}
 		t, err := s.Reader.Task(ctx, loaded.Who.Scope, p.Task)

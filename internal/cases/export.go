@@ -145,8 +145,8 @@ func listTextsAt(value any, path []string) []string {
 
 // Filing returns a copy of f without the hidden fields, the withheld names and the hashes that cover them.
 func (x Export) Filing(f record.Filing) (_ record.Filing, err error) {
-	f.Form, f.FormHash = hashedWithoutNames(f.Form, f.FormHash, x.reader.withheld.Names)
-	f.Versions = versionsWithoutNames(f.Versions, x.reader.withheld.Names)
+	f.Form, f.FormHash = hashedWithoutNames(f.Form, f.FormHash, x.reader.Withheld.Names)
+	f.Versions = versionsWithoutNames(f.Versions, x.reader.Withheld.Names)
 	if len(x.hidden) == 0 {
 		return f, nil
 	}

@@ -14,7 +14,7 @@ func TestAnExportedEventLosesWhatIsWithheldAndItsHashes(t *testing.T) {
 	asHead(s)
 	s.Proc.Withheld.Opinions = []procedure.PrivateOpinion{{Stage: "review"}}
 
-	s.withheld = s.Proc.Withheld
+	s.Withheld = s.Proc.Withheld
 	answer := eventWithData(t, procedure.TaskAnswered, procedure.Answered{Task: "review", Stage: "review"})
 	answer.Note = "secret"
 	for name, c := range map[string]struct {

@@ -27,7 +27,7 @@ func (s *Service) OpenCase(ctx context.Context, o procedure.Opening) (procedure.
 	child := procedure.Child{Key: o.Key, Kind: o.Kind, Name: kind.Name}
 	stored, err := s.findOrFileChild(ctx, o)
 	if err != nil {
-		child.Refused, err = splitRefusal(err)
+		child.Refused, err = SplitRefusal(err)
 		return child, err
 	}
 	if _, err = s.Send(ctx, stored); err != nil {
@@ -52,7 +52,7 @@ func (s *Service) findOrFileChild(ctx context.Context, o procedure.Opening) (rec
 		return record.Command{}, procedure.Conflictf("case.nested",
 			"事项不能互相发起，子办件最多 %d 层。请系统管理员修改事项。", flow.MaxNesting)
 	}
-	who, err := s.principalInActorPost(ctx, o.By)
+	who, err := s.PrincipalInActorPost(ctx, o.By)
 	if err != nil {
 		return record.Command{}, err
 	}
@@ -89,9 +89,9 @@ func (s *Service) fileChild(ctx context.Context, call idempotency.Call, o proced
 	return s.FileApplication(ctx, a)
 }
 
-// principalInActorPost returns the principal of the user by.User, limited to the post that by names (after a merger, in
+// PrincipalInActorPost returns the principal of the user by.User, limited to the post that by names (after a merger, in
 // the successor unit). It refuses if the user does not hold that post today, or only deputises for its holder.
-func (s *Service) principalInActorPost(ctx context.Context, by procedure.Actor) (*access.Principal, error) {
+func (s *Service) PrincipalInActorPost(ctx context.Context, by procedure.Actor) (*access.Principal, error) {
 	units, err := s.Access.Units(ctx)
 	if err != nil {
 		return nil, err
@@ -268,9 +268,9 @@ func childNumber(e procedure.Event) string {
 	return child.Case
 }
 
-// splitRefusal returns a refusal's message (or its field errors, if it has any) as refused, and any
+// SplitRefusal returns a refusal's message (or its field errors, if it has any) as refused, and any
 // other error as fault.
-func splitRefusal(err error) (refused string, fault error) {
+func SplitRefusal(err error) (refused string, fault error) {
 	refusal, ok := errors.AsType[*procedure.Error](err)
 	if !ok {
 		return "", err

@@ -15,7 +15,7 @@ import (
 // that user's checks. It is idempotent, and does nothing if the child's Intake.RepeatedForm gives no form. refused is a
 // refusal's message; err is internal.
 func (s *Service) RepeatAnswer(ctx context.Context, r procedure.Repetition) (refused string, err error) {
-	return splitRefusal(s.submitRepeatedAnswer(ctx, r))
+	return SplitRefusal(s.submitRepeatedAnswer(ctx, r))
 }
 
 // submitRepeatedAnswer does the work of RepeatAnswer, and returns a refusal as an error.
@@ -46,7 +46,7 @@ func (s *Service) submitRepeatedAnswer(ctx context.Context, r procedure.Repetiti
 		return err
 	}
 
-	who, err := s.principalInActorPost(ctx, cmp.Or(r.By, answer.Actor))
+	who, err := s.PrincipalInActorPost(ctx, cmp.Or(r.By, answer.Actor))
 	if err != nil {
 		return err
 	}
@@ -74,7 +74,7 @@ func (s *Service) submitRepeatedAnswer(ctx context.Context, r procedure.Repetiti
 	if answer.Happened != nil {
 		action.Happened = &HappenedInput{Day: answer.Happened.Day.String(), Reason: answer.LateReason, isRepeated: true}
 	}
-	return requireDone(s.ActOnTask(ctx, idempotency.ForKey(r.ID), task, action))
+	return RequireDone(s.ActOnTask(ctx, idempotency.ForKey(r.ID), task, action))
 }
 
 // copyAttachments stores a copy of each attachment in the user's name and returns the new ids, since an attachment

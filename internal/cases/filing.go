@@ -87,7 +87,7 @@ func (s *Service) checkAndStore(ctx context.Context, application Application) (*
 	}
 
 	proc, _ := s.Procedure(application.Kind)
-	application.Form, err = withDerivedFields(application.Form, derivedAtFiling(proc, check.Derived))
+	application.Form, err = WithDerivedFields(application.Form, DerivedAtFiling(proc, check.Derived))
 	if err != nil {
 		return nil, err
 	}
@@ -95,9 +95,9 @@ func (s *Service) checkAndStore(ctx context.Context, application Application) (*
 	return s.computeAndStore(ctx, application, check)
 }
 
-// derivedAtFiling keeps in derived only the non-nil values of the fields in p.Computed and p.Fixed, and returns it. A
+// DerivedAtFiling keeps in derived only the non-nil values of the fields in p.Computed and p.Fixed, and returns it. A
 // filing is stored as it was typed, so only fields that no later answer can write are added to it.
-func derivedAtFiling(p procedure.Procedure, derived map[string]any) map[string]any {
+func DerivedAtFiling(p procedure.Procedure, derived map[string]any) map[string]any {
 	added := slices.Concat(p.Computed, p.Fixed)
 	maps.DeleteFunc(derived, func(field string, value any) bool {
 		return value == nil || !slices.Contains(added, field)
@@ -236,7 +236,7 @@ func WithCommonRules(intake hook.Intake, of procedure.Procedure, units map[strin
 	own := intake.Check
 	intake.Check = func(ctx context.Context, form []byte, who procedure.Filer, now time.Time) (hook.Check, error) {
 		check, err := own(ctx, form, who, now)
-		check.Findings = withUnitFindings(check.Findings, form, who.Actor, units, true)
+		check.Findings = WithUnitFindings(check.Findings, form, who.Actor, units, true)
 		return mergeFindings(check, err, of.ForFiling(procedure.Filing{Facts: form}).CheckFiledForm(form))
 	}
 	return intake

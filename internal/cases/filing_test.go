@@ -29,7 +29,7 @@ func TestUnitsOfAFormAfterAMergeOrAJoin(t *testing.T) {
 	}
 
 	says := func(unit, form string, found ...procedure.Finding) (text string) {
-		for _, f := range withUnitFindings(found, []byte(form), procedure.Actor{
+		for _, f := range WithUnitFindings(found, []byte(form), procedure.Actor{
 			Unit: unit,
 			Role: procedure.DepartmentClerk,
 		}, units, true) {
@@ -47,7 +47,7 @@ func TestUnitsOfAFormAfterAMergeOrAJoin(t *testing.T) {
 	require.Equal(t, merged, says("JY", `{"community":"2"}`))
 
 	running := func(form string, found ...procedure.Finding) procedure.Findings {
-		return withUnitFindings(found, []byte(form), procedure.Actor{}, units, false)
+		return WithUnitFindings(found, []byte(form), procedure.Actor{}, units, false)
 	}
 	require.Empty(t, running(`{"community":"2"}`))
 	require.Equal(t, merged,

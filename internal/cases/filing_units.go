@@ -11,12 +11,12 @@ import (
 	"gongzhi/internal/record"
 )
 
-// withUnitFindings returns found, the validation messages of a form, together with those about organisational units
+// WithUnitFindings returns found, the validation messages of a form, together with those about organisational units
 // that were merged. If a refused field names a merged unit, its message is replaced by one that names the successor.
 //
 // For a new filing (isNew) it also refuses a merged community. If by is a department clerk of a street (subdistrict)
 // that used to stand alone (see access.JoinedStreet), it refuses a new filing's communities outside that street.
-func withUnitFindings(
+func WithUnitFindings(
 	found procedure.Findings, form []byte, by procedure.Actor, units map[string]record.Unit, isNew bool,
 ) procedure.Findings {
 	var fields map[string]any

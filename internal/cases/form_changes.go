@@ -74,8 +74,8 @@ func (s *Service) listFormChanges(ctx context.Context, loaded Loaded, filing Fil
 func (loaded Loaded) compareFormVersions(
 	layout formLayout, previous, version record.FormVersion,
 ) []procedure.ChangedValue {
-	before := decodeFields(previous.Form)
-	after := decodeFields(version.Form)
+	before := DecodeFields(previous.Form)
+	after := DecodeFields(version.Form)
 
 	var values []procedure.ChangedValue
 	for _, field := range loaded.listReplacedFields(version, before, after) {
@@ -149,7 +149,7 @@ func (s *Service) loadHowAndWhyOfAnswer(
 		return "", "", err
 	}
 
-	task := loaded.findTask(answeredTask(answer))
+	task := loaded.FindTask(answeredTask(answer))
 	return task.Title, task.Opinion, nil
 }
 

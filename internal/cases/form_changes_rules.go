@@ -161,5 +161,5 @@ func (e formEdit) wasStageRepeated() bool {
 	isRepeat := func(round record.Stage) bool {
 		return round.Stage == e.version.Stage && round.Round > 1 && !round.Entered.After(e.version.At)
 	}
-	return slices.ContainsFunc(e.loaded.Tasks, isTaskOfRepeat) || slices.ContainsFunc(e.loaded.stages, isRepeat)
+	return slices.ContainsFunc(e.loaded.Tasks, isTaskOfRepeat) || slices.ContainsFunc(e.loaded.Stages, isRepeat)
 }

@@ -65,7 +65,7 @@ func TestWhatANewRoundClearsIsNoChange(t *testing.T) {
 			},
 		},
 	}
-	was := decodeFields([]byte(`{"bidders":["甲"],"ceiling":1}`))
+	was := DecodeFields([]byte(`{"bidders":["甲"],"ceiling":1}`))
 	require.Equal(t, []string{"ceiling"}, loaded.listReplacedFields(record.FormVersion{Stage: "notice"}, was, nil))
 	require.Equal(t, []string{"bidders", "ceiling"},
 		loaded.listReplacedFields(record.FormVersion{Correction: true}, was, nil))
@@ -80,8 +80,8 @@ func TestADecisionChangesNeitherTheOrderOfASetNorWhatItFillsIn(t *testing.T) {
 		Proc: procedure.Procedure{Schema: filing.Schema, Stages: []procedure.Stage{decision}},
 	}
 
-	was := decodeFields([]byte(`{"places":["甲","乙"]}`))
-	now := decodeFields([]byte(`{"places":["乙","甲"],"reports":"final","fen":100}`))
+	was := DecodeFields([]byte(`{"places":["甲","乙"]}`))
+	now := DecodeFields([]byte(`{"places":["乙","甲"],"reports":"final","fen":100}`))
 	require.Equal(t, []string{"fen"}, loaded.listReplacedFields(record.FormVersion{Stage: "decision"}, was, now))
 
 	replaced := loaded.describeReplacement(readFormLayout(filing), "places", was["places"], []byte(`["丙","甲"]`))
@@ -94,7 +94,7 @@ func TestWhichNewValuesCountAsAChange(t *testing.T) {
 	versionOf := func(was string, isCorrection bool) sampleRule[bool] {
 		return ruleOf(t, func(s *sample) bool {
 			version := record.FormVersion{Stage: "review", At: noonOf(14), Correction: isCorrection}
-			before, after := decodeFields([]byte(was)), decodeFields([]byte(`{"amount":2}`))
+			before, after := DecodeFields([]byte(was)), DecodeFields([]byte(`{"amount":2}`))
 			return len(s.listReplacedFields(version, before, after)) > 0
 		})
 	}
@@ -113,7 +113,7 @@ func TestWhichNewValuesCountAsAChange(t *testing.T) {
 		}
 	}
 	round := func(stage string, n, day int) func(*sample) {
-		return func(s *sample) { s.stages = []record.Stage{{Stage: stage, Round: n, Entered: noonOf(day)}} }
+		return func(s *sample) { s.Stages = []record.Stage{{Stage: stage, Round: n, Entered: noonOf(day)}} }
 	}
 
 	replaced.gives(true, "a value is replaced")
@@ -140,7 +140,7 @@ func TestWhichNewValuesCountAsAChange(t *testing.T) {
 func TestAPostHasSeenTheChangesUpToItsLastAnswer(t *testing.T) {
 	t.Parallel()
 	rule := ruleOf(t, func(s *sample) []bool {
-		changes := markSeen([]FormChange{{seq: 2}, {seq: 3}}, s.lastAnswerOf(casestest.StreetOffice()))
+		changes := markSeen([]FormChange{{seq: 2}, {seq: 3}}, s.LastAnswerOf(casestest.StreetOffice()))
 		return slicex.Map(changes, func(c FormChange) bool { return c.Seen })
 	}, officeAgreed, headAgreed)
 	neither := []bool{false, false}

@@ -47,7 +47,7 @@ func (loaded Loaded) describeReplacement(
 // of the form were compared.
 func (loaded Loaded) describeAllChanges(oldForm, newForm json.RawMessage) []procedure.ChangedValue {
 	var noHiddenFields []string
-	return loaded.describeChanges(oldForm, newForm, noHiddenFields)
+	return loaded.DescribeChanges(oldForm, newForm, noHiddenFields)
 }
 
 // describeReplacedFiles describes an upload by its number of files. If one scan is replaced by another, was is "1 份"
@@ -143,7 +143,7 @@ func (loaded Loaded) nameItems(field string, items []json.RawMessage) string {
 // nameOrWholeItem shortens a row to its name, so {"name":"乙","sex":"male"} becomes "乙". An item without a name is
 // returned as it is.
 func nameOrWholeItem(item json.RawMessage) json.RawMessage {
-	if name := decodeFields(item)["name"]; name != nil {
+	if name := DecodeFields(item)["name"]; name != nil {
 		return name
 	}
 	return item

@@ -91,27 +91,12 @@ func findFormerRepayment(events []procedure.Event, t record.Task, answered int) 
 
 // hintAtFormerReturn returns a remark if the opinion of a task's only transfer has been corrected. The handbook of
 // earlier releases said to record a bank's return in that way.
-func hintAtFormerReturn(events []procedure.Event, tr transfer) []string {
+func hintAtFormerReturn(events []procedure.Event, tr Transfer) []string {
 	for _, e := range slices.Backward(events) {
 		corrected, _ := e.AsCorrectedOpinion()
-		if tr.nth == 1 && corrected.Task == tr.task.ID && corrected.ChangesWords() && e.Note != "" {
+		if tr.Nth == 1 && corrected.Task == tr.Task.ID && corrected.ChangesWords() && e.Note != "" {
 			return []string{calendar.DateOf(e.At).String() + " 更正了付款的意见，请打开办件查看"}
 		}
 	}
 	return nil
-}
-
-// lastDayOfPayment returns the last day to which a payment can be corrected: that of its entry, or a later one that an
-// earlier release has stored in a correction, which may still await its confirmation.
-func (p casePast) lastDayOfPayment(t record.Task) calendar.Date {
-	last := calendar.Later(calendar.DateOf(*t.ClosedAt), t.HappenedOn)
-	if p.proposal == 0 {
-		return last
-	}
-	for _, opinion := range correctedFieldsOf(p.stored[p.proposal-1]).Opinions {
-		if opinion.Task == t.ID && opinion.Day != nil {
-			last = calendar.Later(last, opinion.Day.Is)
-		}
-	}
-	return last
 }

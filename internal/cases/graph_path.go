@@ -89,7 +89,7 @@ func (s *Service) readRework(
 // Rework does not include these stages.
 func (loaded Loaded) listReconsidered(confirmers []procedure.Confirmer, events []procedure.Event) (stages []string) {
 	for _, e := range events {
-		t := loaded.findTask(answeredTask(e))
+		t := loaded.FindTask(answeredTask(e))
 		i := slices.IndexFunc(confirmers, func(c procedure.Confirmer) bool { return t.WasOpenedFor(c.Holder) })
 		if i >= 0 && t.Stage == procedure.ConfirmationStage && t.Answer == procedure.Reconsider {
 			stages = append(stages, confirmers[i].Review)

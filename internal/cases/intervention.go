@@ -38,8 +38,8 @@ func (loaded Loaded) checkImpartial() *procedure.Error {
 // and those whom its form names. The applicant's colleagues are none, because an operator may work in the only
 // street of an installation.
 func (loaded Loaded) describeInterest(person procedure.Person) string {
-	kinds := slicex.Map(loaded.parties, func(p procedure.Party) procedure.PartyKind { return p.Kind })
-	return procedure.NewRecusal(loaded.Case.Filer(), true, kinds, loaded.parties).Reason(person, loaded.Case.Unit)
+	kinds := slicex.Map(loaded.Parties, func(p procedure.Party) procedure.PartyKind { return p.Kind })
+	return procedure.NewRecusal(loaded.Case.Filer(), true, kinds, loaded.Parties).Reason(person, loaded.Case.Unit)
 }
 
 // CheckImpartial returns a refusal if the session's user is a party to a case, and so may not approve an intervention
@@ -84,7 +84,7 @@ func (s *Service) loadWithParties(ctx context.Context, number string) (*Loaded, 
 
 	loaded := &Loaded{Case: desk.Case}
 	if loaded.Proc, err = s.ProcedureOf(ctx, loaded.Case.Kind, loaded.Case.Version); err == nil {
-		loaded.parties, err = s.loadParties(ctx, loaded.Proc, number, s.lazyForm(ctx, number))
+		loaded.Parties, err = s.loadParties(ctx, loaded.Proc, number, s.lazyForm(ctx, number))
 	}
 	if procedure.IsNotFound(err) || damage.Is(err) {
 		return loaded, nil

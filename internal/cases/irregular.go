@@ -89,7 +89,7 @@ func (loaded Loaded) authorOf(c procedure.Command) procedure.Actor {
 		return pending.By
 	}
 	author := c.Actor
-	author.Unit = cmp.Or(author.Unit, loaded.findTask(c.Task).Holder.Unit, loaded.Case.Unit)
+	author.Unit = cmp.Or(author.Unit, loaded.FindTask(c.Task).Holder.Unit, loaded.Case.Unit)
 	return author
 }
 

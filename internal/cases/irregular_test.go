@@ -4,7 +4,6 @@ import (
 	"context"
 	"encoding/json"
 	"slices"
-	"strings"
 	"testing"
 	"time"
 
@@ -148,35 +147,4 @@ func TestADoubtEndsWithItsCause(t *testing.T) {
 		w.Agreed(w.Open("review", casestest.StreetOffice()), "li")
 		return nil
 	}), "the answer is replaced")
-}
-
-func TestACorrectionStoresTheDoubtsThatItRaisesAndEnds(t *testing.T) {
-	t.Parallel()
-	correct := func(irregularAmount string) record.Command {
-		w := newCorrector()
-		w.doubted()
-		w.SetIntake(func(intake *hook.Intake) {
-			intake.Check = func(
-				_ context.Context, form []byte, _ procedure.Filer, _ time.Time,
-			) (hook.Check, error) {
-				if strings.Contains(string(form), irregularAmount) {
-					return hook.Check{Findings: begunEarly()}, nil
-				}
-				return hook.Check{}, nil
-			}
-		})
-
-		command, err := w.correct(t, "sun", rightAmount())
-		require.NoError(t, err)
-		return command
-	}
-
-	raising := correct("300000")
-	require.EqualValues(t, begunEarly(), raising.Warnings)
-	require.Equal(t, new(bureauHead()), raising.ToldOfIrregular)
-	require.Empty(t, raising.EndedDoubts)
-
-	ending := correct("200000")
-	require.Empty(t, ending.Warnings)
-	require.EqualValues(t, begunEarly(), ending.EndedDoubts)
 }

@@ -17,7 +17,7 @@ import (
 func TestWhoSeparatesAJoinedCase(t *testing.T) {
 	t.Parallel()
 	rule := ruleOf(t, func(s *sample) bool {
-		actions := s.withSnapshot().separateActions()
+		actions := s.WithSnapshot().separateActions()
 		return len(actions) == 1 && actions[0].Allowed
 	}, officeAgreed, func(s *sample) { s.Case.JoinedTo = "earlier" })
 	rule.gives(true, "who has handled it")

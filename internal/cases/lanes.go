@@ -63,10 +63,10 @@ func (loaded Loaded) restoreTypedForm(t record.Task, kept json.RawMessage) (json
 	return json.Marshal(form)
 }
 
-// ownSets returns the units and periods for which the user's post has filled in a table; none for any other field. The
+// OwnSets returns the units and periods for which the user's post has filled in a table; none for any other field. The
 // user reads and corrects these rows even if the table is hidden.
-func (loaded Loaded) ownSets(field string) (sets []procedure.Set) {
-	if loaded.isUnrecorded {
+func (loaded Loaded) OwnSets(field string) (sets []procedure.Set) {
+	if loaded.IsUnrecorded {
 		return nil
 	}
 
@@ -83,7 +83,7 @@ func (loaded Loaded) ownSets(field string) (sets []procedure.Set) {
 
 // whollyHidden returns those of the hidden fields of which the user reads no row either.
 func (loaded Loaded) whollyHidden(hidden []string) []string {
-	return slices.DeleteFunc(slices.Clone(hidden), func(field string) bool { return len(loaded.ownSets(field)) > 0 })
+	return slices.DeleteFunc(slices.Clone(hidden), func(field string) bool { return len(loaded.OwnSets(field)) > 0 })
 }
 
 // withOwnRows returns a form without the hidden fields, but with the user's own rows of the hidden tables.
@@ -92,7 +92,7 @@ func (loaded Loaded) withOwnRows(form json.RawMessage, hidden []string) (json.Ra
 		if !slices.Contains(hidden, field) {
 			return value, nil
 		}
-		if sets := loaded.ownSets(field); len(sets) > 0 {
+		if sets := loaded.OwnSets(field); len(sets) > 0 {
 			return procedure.RowsOf(value, sets), nil
 		}
 		return nil, nil

@@ -8,7 +8,7 @@ import (
 
 func TestAPostReadsItsOwnRowsOfAHiddenTable(t *testing.T) {
 	t.Parallel()
-	rule := ruleOf(t, func(s *sample) []procedure.Set { return s.ownSets("rows") }, officeAgreed, func(s *sample) {
+	rule := ruleOf(t, func(s *sample) []procedure.Set { return s.OwnSets("rows") }, officeAgreed, func(s *sample) {
 		s.Proc.Tables, s.task.Set.Unit = []procedure.Table{{Name: "rows", Stage: "review"}}, "street"
 	})
 

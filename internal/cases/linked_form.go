@@ -42,7 +42,7 @@ func (s *Service) checkChildForm(
 	who := access.From(ctx).InActivePost()
 	if by.For != "" || who.Disabled || who.Active.Unit != by.Unit || who.Active.Role != by.Role {
 		var err error
-		if who, err = s.principalInActorPost(ctx, by); err != nil {
+		if who, err = s.PrincipalInActorPost(ctx, by); err != nil {
 			return nil, hook.Check{}, err
 		}
 	}
@@ -119,7 +119,7 @@ func (s *Service) encodeChildForm(
 		return nil, err
 	}
 	if !check.OK {
-		return nil, blockedFilingError(check)
+		return nil, BlockedFilingError(check)
 	}
 	return json.Marshal(linkedAnswer{form})
 }

@@ -84,7 +84,7 @@ func (s *Service) loadDesk(ctx context.Context, number string, read deskReader) 
 	if err != nil {
 		return loaded, err
 	}
-	loaded.isUnrecorded = record.ReadingsHaveFailed(ctx)
+	loaded.IsUnrecorded = record.ReadingsHaveFailed(ctx)
 	if loaded.Who, err = s.Access.ForCase(ctx, who, number); err != nil {
 		return loaded, err
 	}
@@ -114,16 +114,16 @@ type Loaded struct {
 	Who        *access.Principal
 	Now        time.Time           // case time
 	Proc       procedure.Procedure // with the rules that the case was filed with
-	filed      procedure.Filing    // only the pinned rules; zero for a procedure that is defined as data
+	Filed      procedure.Filing    // only the pinned rules; zero for a procedure that is defined as data
 	Case       record.Case
 	Tasks      []record.Task
-	stages     []record.Stage
+	Stages     []record.Stage
 	deadlines  []record.Deadline
 	Notices    []record.Notice
 	blockers   map[string]map[procedure.Answer]Blocker // by task id
 	amendState amendmentState
 	withdrawal withdrawalState
-	parties    []procedure.Party     // the parties that the form names
+	Parties    []procedure.Party     // the parties that the form names
 	correctors []procedure.Corrector // see loadCorrectors
 	authors    []money.Author        // see loadAuthors
 	clerks     []record.Clerk        // see loadClerks
@@ -138,17 +138,17 @@ type Loaded struct {
 	hasAbleClerks bool
 	// branches is loaded only for the pages on which tasks are answered. If it is nil, hints name every branch.
 	branches *caseBranches
-	// isUnrecorded is set if the user's reading cannot be recorded, so that he reads no private field.
-	isUnrecorded bool
+	// IsUnrecorded is set if the user's reading cannot be recorded, so that he reads no private field.
+	IsUnrecorded bool
 	// uncomputed are the computed fields that have no value yet.
 	uncomputed []string
-	// withheld is the part of proc.Withheld that the user may not read. It has been removed from Tasks.
-	withheld procedure.Withheld
+	// Withheld is the part of proc.Withheld that the user may not read. It has been removed from Tasks.
+	Withheld procedure.Withheld
 	conceal  concealer // it has been applied to Tasks
 	// superiors are the posts to which open tasks are escalated, by task id. A zero Holder means that there is none.
 	// They are loaded only for operators.
 	superiors map[string]procedure.Holder
-	snapshot  *procedure.Snapshot // input of the permission rules; nil until withSnapshot builds it
+	Snapshot  *procedure.Snapshot // input of the permission rules; nil until withSnapshot builds it
 }
 
 // withoutSuperseded returns the case without the tasks that a later round has repeated: see record.Desk.Superseded.
@@ -164,22 +164,22 @@ func (loaded Loaded) withoutSuperseded() Loaded {
 		}
 	}
 	loaded.superseded = nil
-	loaded.snapshot = nil
+	loaded.Snapshot = nil
 	return loaded
 }
 
-// withSnapshot returns the case with its snapshot built, so that all actions of a page share one.
-func (loaded Loaded) withSnapshot() Loaded {
-	if loaded.snapshot == nil {
+// WithSnapshot returns the case with its snapshot built, so that all actions of a page share one.
+func (loaded Loaded) WithSnapshot() Loaded {
+	if loaded.Snapshot == nil {
 		d := record.Desk{
 			Case:   loaded.Case,
 			Tasks:  loaded.Tasks,
-			Stages: loaded.stages,
+			Stages: loaded.Stages,
 			Waits:  loaded.amendState.waits,
 		}.Snapshot(loaded.Proc, loaded.deadlines, loaded.Now)
 		d.Figures, d.Units = loaded.amendState.figures, loaded.amendState.units
 		d.Displayed = slices.ContainsFunc(loaded.Notices, mayBeRepublished)
-		loaded.snapshot = &d
+		loaded.Snapshot = &d
 	}
 	return loaded
 }
@@ -191,7 +191,7 @@ func (s *Service) loadFrom(ctx context.Context, desk record.Desk) (loaded Loaded
 		Now:        s.Clock.Now(),
 		Case:       desk.Case,
 		Tasks:      desk.Tasks,
-		stages:     desk.Stages,
+		Stages:     desk.Stages,
 		superseded: desk.Superseded,
 	}
 	if loaded.Proc, err = s.ProcedureOf(ctx, desk.Case.Kind, desk.Case.Version); err != nil {
@@ -213,7 +213,7 @@ func (s *Service) loadFrom(ctx context.Context, desk record.Desk) (loaded Loaded
 		return loaded, err
 	}
 
-	if loaded.parties, err = s.loadParties(ctx, loaded.Proc, desk.Case.Number, form); err != nil {
+	if loaded.Parties, err = s.loadParties(ctx, loaded.Proc, desk.Case.Number, form); err != nil {
 		return loaded, err
 	}
 	return s.loadClerks(ctx, loaded)

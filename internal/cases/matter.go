@@ -36,8 +36,8 @@ func (s *Service) describeMatter(ctx context.Context, loaded Loaded, form json.R
 	source.Case = loaded.Case.Number
 	source.Applicant = loaded.Case.UnitName
 	source.FiledBy = loaded.Case.Filer()
-	source.Entered = slicex.Map(loaded.stages, func(stage record.Stage) string { return stage.Stage })
-	source.LeftOn = lastEndDays(loaded.stages, loaded.Tasks)
+	source.Entered = slicex.Map(loaded.Stages, func(stage record.Stage) string { return stage.Stage })
+	source.LeftOn = lastEndDays(loaded.Stages, loaded.Tasks)
 	if closed := loaded.Case.ClosedAt; closed != nil {
 		source.ClosedOn = calendar.DateOf(*closed)
 	}

@@ -98,7 +98,7 @@ func (s *Service) LogPlacement(
 		Action: procedure.ActPlace,
 		Placed: placed,
 		Actor:  by,
-	}, input{Opinion: text})
+	}, Input{Opinion: text})
 	// The case may have ended meanwhile, which is no error here.
 	if refusal := procedure.AsError(err); refusal != nil && refusal.Code == procedure.CaseOver().Code {
 		return nil

@@ -49,7 +49,7 @@ func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInp
 
 	previews := []NoticePreview{}
 	intake := s.Intakes[loaded.Case.Kind]
-	if intake.Announce == nil || !isDecidingTask(currentTask) {
+	if intake.Announce == nil || !IsDecidingTask(currentTask) {
 		return previews, nil
 	}
 
@@ -59,7 +59,7 @@ func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInp
 	}
 
 	if sent := in.Form; len(sent) > 0 && string(sent) != "null" && loaded.takesForm(currentTask) {
-		written, err := loaded.Proc.Write(currentTask.Stage, form, restoreNames(form, sent, loaded.withheld.Names))
+		written, err := loaded.Proc.Write(currentTask.Stage, form, RestoreNames(form, sent, loaded.Withheld.Names))
 		if err != nil || len(written.Refused) > 0 { // the check says where
 			return previews, err
 		}
@@ -71,7 +71,7 @@ func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInp
 			}
 			form = corrected.form
 			if !corrected.check.OK { // an unfinished form lacks what the intake fills in
-				if form, err = withDerivedFields(form, corrected.check.Derived); err != nil {
+				if form, err = WithDerivedFields(form, corrected.check.Derived); err != nil {
 					return nil, err
 				}
 			}
@@ -91,7 +91,7 @@ func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInp
 		return nil, err
 	}
 	if a, err := FindAction(
-		loaded.withSnapshot().TaskActions(currentTask), procedure.ActAnswer, in.Answer,
+		loaded.WithSnapshot().TaskActions(currentTask), procedure.ActAnswer, in.Answer,
 	); err == nil {
 		in.Opinion = a.opinionToRecord(in.Opinion)
 	}

@@ -79,13 +79,13 @@ func (loaded Loaded) investigationTasks() []record.Task {
 	})
 }
 
-// isDecidingTask reports whether a task is held neither by a helper nor by an added signer, who only advise.
-func isDecidingTask(t record.Task) bool { return t.Added == "" && t.Owner == nil }
+// IsDecidingTask reports whether a task is held neither by a helper nor by an added signer, who only advise.
+func IsDecidingTask(t record.Task) bool { return t.Added == "" && t.Owner == nil }
 
 // replyTask returns the open task in which the user may reply to objections, and whether there is one.
 func (loaded Loaded) replyTask() (record.Task, bool) {
 	for _, t := range loaded.investigationTasks() {
-		if t.Unfinished() && isDecidingTask(t) {
+		if t.Unfinished() && IsDecidingTask(t) {
 			return t, true
 		}
 	}
@@ -126,7 +126,7 @@ func (s *Service) CaseObjections(ctx context.Context, number string) (CaseObject
 	_, out.MayReply = loaded.replyTask()
 	tasks, examines := loaded.investigationTasks(), loaded.Who.Has(examinerRoles...) && !loaded.hasOwnInterest()
 	texts := examines || len(tasks) > 0
-	names := examines || (slices.ContainsFunc(tasks, isDecidingTask) && !loaded.hasOwnInterest())
+	names := examines || (slices.ContainsFunc(tasks, IsDecidingTask) && !loaded.hasOwnInterest())
 	all, err := s.Objections(ctx, number)
 	if err != nil {
 		return out, err
@@ -140,7 +140,7 @@ func (s *Service) CaseObjections(ctx context.Context, number string) (CaseObject
 			User: clerk.User,
 		}, loaded.Case.Kind)
 		entered := inPost && by.For == ""
-		v, err := s.objectionView(ctx, o, (texts || entered) && !loaded.isUnrecorded, names || entered)
+		v, err := s.objectionView(ctx, o, (texts || entered) && !loaded.IsUnrecorded, names || entered)
 		if err != nil {
 			return out, err
 		}
@@ -148,7 +148,7 @@ func (s *Service) CaseObjections(ctx context.Context, number string) (CaseObject
 		if v.Text != "" {
 			NoteReading(ctx, loaded.Case, ReadsPrivateFields)
 		}
-		if loaded.isUnrecorded {
+		if loaded.IsUnrecorded {
 			v.Withheld, out.MayReply = unrecordedNote, false
 		}
 		out.Items = append(out.Items, v)

@@ -88,7 +88,7 @@ func (s *Service) CopyFormAttachments(
 		}
 		copies[field] = copied
 	}
-	return withDerivedFields(form, copies)
+	return WithDerivedFields(form, copies)
 }
 
 // IsAttachmentHidden reports whether a's form field is in hidden or, if a belongs to no field, whether its

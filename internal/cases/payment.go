@@ -137,7 +137,7 @@ func (s *Service) doubtRefusedRecipient(
 	}
 	all, err := s.readTransfers(ctx, reader)
 	due, isDue := slicex.Find(all, func(tr taskTransfer) bool {
-		return tr.task.Unfinished() && tr.task.Stage == t.Stage && tr.task.Set == t.Set && tr.task.Round == t.Round
+		return tr.Task.Unfinished() && tr.Task.Stage == t.Stage && tr.Task.Set == t.Set && tr.Task.Round == t.Round
 	})
 	if !isDue {
 		return nil, err
@@ -159,13 +159,13 @@ func (s *Service) doubtRefusedRecipient(
 func (s *Service) addPaymentDoubts(ctx context.Context, loaded Loaded, t record.Task, a *Prepared) error {
 	stage, _ := loaded.Proc.Stage(t.Stage)
 	option, _ := stage.Option(a.Command.Answer)
-	if a.Command.Action != procedure.ActAnswer || !option.IsPayment() || !isDecidingTask(t) {
+	if a.Command.Action != procedure.ActAnswer || !option.IsPayment() || !IsDecidingTask(t) {
 		return nil
 	}
 
 	var form json.RawMessage
 	if a.Command.Amended != nil {
-		form = a.Input.fields
+		form = a.Input.Fields
 	}
 	payment, err := s.loadPayment(ctx, loaded, stage, t, a.Command.Actor, form)
 	if err != nil {
@@ -185,17 +185,17 @@ func (s *Service) addPaymentDoubts(ctx context.Context, loaded Loaded, t record.
 		return err
 	}
 
-	a.Input.warnings = slices.Concat(a.Input.warnings, payment.Doubts(), ofRefusal, ofInvoices)
+	a.Input.Warnings = slices.Concat(a.Input.Warnings, payment.Doubts(), ofRefusal, ofInvoices)
 	if loaded.happened != nil && loaded.Proc.Definition != "" { // a built-in procedure pays today's values
 		events, err := s.loadMoneyEvents(ctx, loaded.Case)
 		if err != nil {
 			return err
 		}
-		due := loaded.findDueTime(events, len(events), t)
-		a.Input.warnings = append(a.Input.warnings, loaded.findOutdated(events, t, loaded.happened.Day, due)...)
+		due := loaded.FindDueTime(events, len(events), t)
+		a.Input.Warnings = append(a.Input.Warnings, loaded.FindOutdated(events, t, loaded.happened.Day, due)...)
 	}
 
-	doubts := filterDoubts(a.Input.warnings)
+	doubts := FilterDoubts(a.Input.Warnings)
 	if len(doubts) == 0 {
 		return nil
 	}
@@ -221,8 +221,8 @@ func (s *Service) addPaymentDoubts(ctx context.Context, loaded Loaded, t record.
 	return err
 }
 
-// findOutdated returns a doubt for each value that some events have replaced since the day of a task's transfer.
-func (loaded Loaded) findOutdated(
+// FindOutdated returns a doubt for each value that some events have replaced since the day of a task's transfer.
+func (loaded Loaded) FindOutdated(
 	events []procedure.Event, t record.Task, day calendar.Date, dueSince time.Time,
 ) procedure.Findings {
 	stage, _ := loaded.Proc.Stage(t.Stage)
@@ -231,17 +231,6 @@ func (loaded Loaded) findOutdated(
 		return payment.OfRound(t.Round)
 	}
 	return after(events[:money.FindFormOfDay(events, day, dueSince)+1]).FindOutdated(after(events), t.ID)
-}
-
-// doubtRedatedPayments adds the doubts about each payment whose corrected day precedes a change of its values.
-func (a *assessment) doubtRedatedPayments() {
-	for _, s := range a.slips {
-		if t := s.entry.task; s.day != nil && a.hasPaid(t) {
-			answered := int(s.entry.Seq - 1)
-			found := a.findOutdated(a.stored[:answered], t, s.day.Is, a.findDueTime(a.stored, answered, t))
-			a.warnings = record.AppendOnce(a.warnings, found...)
-		}
-	}
 }
 
 // AddPaymentWarnings gives each row of a list the reasons of its warned payments.

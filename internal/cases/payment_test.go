@@ -150,6 +150,6 @@ func TestOnlyThePayersOwnPaymentIsDoubted(t *testing.T) {
 
 		require.NoError(t, w.service.addPaymentDoubts(t.Context(), loaded, *w.Review(), &answer))
 
-		assert.Len(t, answer.Input.warnings, test.doubts, test.name)
+		assert.Len(t, answer.Input.Warnings, test.doubts, test.name)
 	}
 }

@@ -10,9 +10,9 @@ import (
 	"gongzhi/internal/record"
 )
 
-// findDueTime returns since when the payment of a task is due. For a period, that may be before the task has opened.
+// FindDueTime returns since when the payment of a task is due. For a period, that may be before the task has opened.
 // answered is as in money.FindPeriod.
-func (loaded Loaded) findDueTime(events []procedure.Event, answered int, t record.Task) time.Time {
+func (loaded Loaded) FindDueTime(events []procedure.Event, answered int, t record.Task) time.Time {
 	stage, _ := loaded.Proc.Stage(t.Stage)
 	return cmp.Or(money.FindPeriod(loaded.Proc, events, answered, stage, t.Round).Due, t.OpenedAt)
 }
@@ -20,7 +20,7 @@ func (loaded Loaded) findDueTime(events []procedure.Event, answered int, t recor
 // listLaterPeriods returns what is owed for the periods that have ended before today, while the task of an earlier one
 // is open. A periodic payment has one open task at a time.
 func (r payoutReader) listLaterPeriods(open taskTransfer, today calendar.Date) (all []taskTransfer) {
-	t := open.task
+	t := open.Task
 	stage, _ := r.Proc.Stage(t.Stage)
 	periods := r.Proc.PeriodRuns[t.Stage]
 	if !t.Unfinished() || t.Set != (procedure.Set{}) || len(stage.Asks) > 0 || open.today.hides(periods.From) {
@@ -30,8 +30,8 @@ func (r payoutReader) listLaterPeriods(open taskTransfer, today calendar.Date) (
 	first, isKnown := money.FindFirstDay(r.Proc, r.events, t.Stage)
 	for n := t.Round + 1; isKnown && n <= periods.Times && periods.LastDay(first, n).Before(today); n++ {
 		later := open
-		later.task.Round, later.task.Subject = n, periods.DescribePeriod(first, n)
-		later.day = periods.LastDay(first, n).AddDays(1)
+		later.Task.Round, later.Task.Subject = n, periods.DescribePeriod(first, n)
+		later.Day = periods.LastDay(first, n).AddDays(1)
 		later.hasNoTaskYet = true
 		all = append(all, later)
 	}

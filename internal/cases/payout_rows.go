@@ -25,11 +25,12 @@ import (
 // number of the transfer or the code of the unit that gets it.
 const PaymentIDPrefix = "case-"
 
-func (tr transfer) id() string {
+// ID returns the id of the transfer's row in the list of payments.
+func (tr Transfer) ID() string {
 	if tr.hasNoTaskYet {
-		return fmt.Sprintf("%s%s.period%d", PaymentIDPrefix, tr.task.ID, tr.task.Round)
+		return fmt.Sprintf("%s%s.period%d", PaymentIDPrefix, tr.Task.ID, tr.Task.Round)
 	}
-	return fmt.Sprintf("%s%s.%d", PaymentIDPrefix, tr.task.ID, tr.nth)
+	return fmt.Sprintf("%s%s.%d", PaymentIDPrefix, tr.Task.ID, tr.Nth)
 }
 
 // payout is a row whose voucher does not name its files yet.
@@ -59,7 +60,7 @@ type payoutReader struct {
 
 // taskTransfer is a transfer with today's form, as its task reads it.
 type taskTransfer struct {
-	transfer
+	Transfer
 	today   payoutForm
 	entered json.RawMessage // the form with which the payer is about to record it, or nil
 }
@@ -77,8 +78,8 @@ func (s *Service) readPayouts(ctx context.Context, r payoutReader) (all []payout
 	for _, tr := range transfers {
 		var isPrivate bool
 		tr.today.reading = Reading{private: r.noted.private, note: func() { isPrivate = true }}
-		rows := r.describe(tr.transfer, tr.today)
-		if tr.state == payments.Due && len(rows) > 0 { // a task that pays several units has no returned transfer
+		rows := r.describe(tr.Transfer, tr.today)
+		if tr.State == payments.Due && len(rows) > 0 { // a task that pays several units has no returned transfer
 			r.addObstacles(&rows[0], tr, transfers)
 		}
 
@@ -100,12 +101,12 @@ func (s *Service) readTransfers(ctx context.Context, r payoutReader) (all []task
 		}
 
 		for _, tr := range r.listTransfers(r.events, t) {
-			if tr.state == payments.Due && t.ReturnedAt != nil {
-				if tr.day, err = s.lastDayToRepeat(ctx, r.Case, t); err != nil {
+			if tr.State == payments.Due && t.ReturnedAt != nil {
+				if tr.Day, err = s.lastDayToRepeat(ctx, r.Case, t); err != nil {
 					return nil, err
 				}
 			}
-			own := taskTransfer{transfer: tr, today: today}
+			own := taskTransfer{Transfer: tr, today: today}
 			all = append(all, own)
 			all = append(all, r.listLaterPeriods(own, calendar.DateOf(s.Clock.Now()))...)
 		}
@@ -119,21 +120,21 @@ func formAfter(events []procedure.Event) json.RawMessage {
 }
 
 // describe returns the row of a transfer, or one for each unit that it pays.
-func (r payoutReader) describe(tr transfer, today payoutForm) []payout {
-	t := tr.task
+func (r payoutReader) describe(tr Transfer, today payoutForm) []payout {
+	t := tr.Task
 	stage, _ := r.Proc.Stage(t.Stage)
 	pays := r.recipientFields(stage)
 	form := r.formAt(tr, tr.inForce, today)
 
 	p := payout{Row: form.describeRecipient(pays, r.Case), task: t, hidden: r.hidden}
-	p.ID, p.Unit = tr.id(), t.Holder.Unit
+	p.ID, p.Unit = tr.ID(), t.Holder.Unit
 	p.Kind, p.Title = r.Case.Kind, r.Case.Title
 	p.Purpose = strings.TrimSpace(t.Title + " " + t.Subject)
-	p.State = tr.state
-	p.Day, p.ReturnedOn = tr.day, tr.returnedOn
+	p.State = tr.State
+	p.Day, p.ReturnedOn = tr.Day, tr.returnedOn
 	r.addSum(&p, tr, today)
 
-	if tr.state != payments.Due {
+	if tr.State != payments.Due {
 		r.addVoucher(&p, tr, form)
 	}
 	if pays.Each != "" {
@@ -143,26 +144,26 @@ func (r payoutReader) describe(tr transfer, today payoutForm) []payout {
 	if tr.hasNoTaskYet {
 		p.Notes = append(p.Notes, "前一期登记发放后，本期的待办随即到达")
 	}
-	if tr.nth > 1 {
+	if tr.Nth > 1 {
 		p.Notes = append(p.Notes, "退票后重新发放")
 	}
-	if tr.state == payments.Returned {
+	if tr.State == payments.Returned {
 		p.Notes = append(p.Notes, r.describeReturn(tr, p.Row)...)
 	}
 	if tr.isWaived {
 		p.Notes = append(p.Notes, "经确认不再发放")
 	}
-	if tr.state == payments.Paid {
+	if tr.State == payments.Paid {
 		p.Notes = slices.Concat(p.Notes, r.describeLaterChanges(tr, today), hintAtFormerReturn(r.events, tr))
 	}
 	r.addActions(&p)
-	p.MayRevoke = p.MayReturn && tr.nth > 1
+	p.MayRevoke = p.MayReturn && tr.Nth > 1
 	return []payout{p}
 }
 
 // describeReturn returns a note with the bank's reason for a return, if the user may read the account of a row. The
 // reason may quote the account.
-func (r payoutReader) describeReturn(returned transfer, row payments.Row) []string {
+func (r payoutReader) describeReturn(returned Transfer, row payments.Row) []string {
 	why := r.eventWithoutWithheld(returned.returnReport).Note
 	if why == "" || strings.Contains(row.Account, hiddenPayoutCell) {
 		return nil
@@ -172,7 +173,7 @@ func (r payoutReader) describeReturn(returned transfer, row payments.Row) []stri
 
 // addObstacles notes on the row of a due transfer what speaks against paying it, given all transfers of its case.
 func (r payoutReader) addObstacles(p *payout, due taskTransfer, all []taskTransfer) {
-	if due.nth > 1 && r.hasStoppedPaying(due.dueSince) {
+	if due.Nth > 1 && r.hasStoppedPaying(due.dueSince) {
 		result := cmp.Or(r.Case.Result, r.Proc.StateName(r.Case.State))
 		p.stopped = "办件已结束（" + strings.TrimRight(result, "。") + "）"
 		p.Notes = append(p.Notes, p.stopped)
@@ -192,22 +193,22 @@ func (r payoutReader) addObstacles(p *payout, due taskTransfer, all []taskTransf
 
 // findRefusal returns the latest transfer to the recipient of a due one that the bank has returned, unless one that
 // was made after this return stands. The transfers of other tasks count only if they name the account.
-func (r payoutReader) findRefusal(due taskTransfer, all []taskTransfer) (returned transfer, isRefused bool) {
+func (r payoutReader) findRefusal(due taskTransfer, all []taskTransfer) (returned Transfer, isRefused bool) {
 	hasSameRecipient := func(other taskTransfer) bool {
 		was, is := r.readRecipient(other), r.readRecipient(due)
 		hasAccount := !slices.Contains([]string{"", emptyPayoutCell, absentPayoutCell}, is.Account)
 		isSame := was.Payee == is.Payee && was.Bank == is.Bank && was.Account == is.Account
-		return isSame && (hasAccount || other.task.ID == due.task.ID)
+		return isSame && (hasAccount || other.Task.ID == due.Task.ID)
 	}
 
 	for _, tr := range all {
 		isLatest := !isRefused || !tr.returnedOn.Before(returned.returnedOn)
-		if tr.state == payments.Returned && isLatest && hasSameRecipient(tr) {
-			returned, isRefused = tr.transfer, true
+		if tr.State == payments.Returned && isLatest && hasSameRecipient(tr) {
+			returned, isRefused = tr.Transfer, true
 		}
 	}
 	return returned, isRefused && !slices.ContainsFunc(all, func(tr taskTransfer) bool {
-		return tr.state == payments.Paid && tr.followsReturnOf(returned) && hasSameRecipient(tr)
+		return tr.State == payments.Paid && tr.followsReturnOf(returned) && hasSameRecipient(tr)
 	})
 }
 
@@ -215,10 +216,10 @@ func (r payoutReader) findRefusal(due taskTransfer, all []taskTransfer) (returne
 // must not be shown.
 func (r payoutReader) readRecipient(tr taskTransfer) payments.Row {
 	tr.today.Hidden, tr.today.reading = nil, Reading{note: func() {}}
-	stage, _ := r.Proc.Stage(tr.task.Stage)
-	form := r.formAt(tr.transfer, tr.inForce, tr.today)
+	stage, _ := r.Proc.Stage(tr.Task.Stage)
+	form := r.formAt(tr.Transfer, tr.inForce, tr.today)
 	if tr.entered != nil {
-		form = tr.today.withValuesOf(r.Proc, tr.task, tr.entered)
+		form = tr.today.withValuesOf(r.Proc, tr.Task, tr.entered)
 	}
 	return form.describeRecipient(r.recipientFields(stage), r.Case)
 }
@@ -248,14 +249,14 @@ func (loaded Loaded) hasStoppedPaying(returned time.Time) bool {
 
 // formAt returns the form of a transfer after the event with an index. What the payer has typed with her answer has
 // the corrections that precede the transfer's return: see isTypedByPayer.
-func (r payoutReader) formAt(tr transfer, at int, today payoutForm) payoutForm {
+func (r payoutReader) formAt(tr Transfer, at int, today payoutForm) payoutForm {
 	if r.Proc.Definition == "" {
-		return today.withValuesOf(r.Proc, tr.task, formAfter(tr.restated(r.events)))
+		return today.withValuesOf(r.Proc, tr.Task, formAfter(tr.restated(r.events)))
 	}
 
-	form := today.withValuesOf(r.Proc, tr.task, formAfter(r.events[:at+1]))
-	if stage, _ := r.Proc.Stage(tr.task.Stage); len(stage.Asks) > 0 {
-		corrected := today.withValuesOf(r.Proc, tr.task, formAfter(tr.restated(r.events)))
+	form := today.withValuesOf(r.Proc, tr.Task, formAfter(r.events[:at+1]))
+	if stage, _ := r.Proc.Stage(tr.Task.Stage); len(stage.Asks) > 0 {
+		corrected := today.withValuesOf(r.Proc, tr.Task, formAfter(tr.restated(r.events)))
 		for _, field := range stage.Asks {
 			form.values[field] = corrected.values[field]
 		}
@@ -263,7 +264,7 @@ func (r payoutReader) formAt(tr transfer, at int, today payoutForm) payoutForm {
 	return form
 }
 
-func (r payoutReader) addSum(p *payout, tr transfer, today payoutForm) {
+func (r payoutReader) addSum(p *payout, tr Transfer, today payoutForm) {
 	sum := r.readSum(r.events, tr)
 	if p.NoSum = tr.explainNoSum(sum, today.hides); p.NoSum == "" {
 		p.Fen = sum.Fen
@@ -275,14 +276,14 @@ func (r payoutReader) addSum(p *payout, tr transfer, today payoutForm) {
 }
 
 // addVoucher adds the proof of a transfer that has been made.
-func (r payoutReader) addVoucher(p *payout, tr transfer, form payoutForm) {
+func (r payoutReader) addVoucher(p *payout, tr Transfer, form payoutForm) {
 	p.files, p.withheld = tr.proof.Files, r.WithheldEventFiles(tr.proof, r.hidden)
-	if tr.nth > 1 {
+	if tr.Nth > 1 {
 		p.Voucher = tr.proof.Note
 		return
 	}
 
-	stage, _ := r.Proc.Stage(tr.task.Stage)
+	stage, _ := r.Proc.Stage(tr.Task.Stage)
 	if stage.Pays != nil {
 		_ = json.Unmarshal(form.Show(stage.Pays.Entered.Voucher), &p.Voucher) // a field without a value has no text
 	}
@@ -290,7 +291,7 @@ func (r payoutReader) addVoucher(p *payout, tr transfer, form payoutForm) {
 	for _, e := range r.events {
 		made, _ := e.AsCorrected()
 		for _, opinion := range made.Opinions {
-			if opinion.Task != tr.task.ID || len(opinion.WrongFiles) == 0 {
+			if opinion.Task != tr.Task.ID || len(opinion.WrongFiles) == 0 {
 				continue
 			}
 			right, _ := slicex.Find(r.events, func(o procedure.Event) bool {
@@ -328,11 +329,11 @@ func (s *Service) withVouchers(ctx context.Context, all []payout) ([]payments.Ro
 }
 
 // describeLaterChanges returns a note for each change of the recipient and of the amount since a transfer.
-func (r payoutReader) describeLaterChanges(tr transfer, today payoutForm) (notes []string) {
+func (r payoutReader) describeLaterChanges(tr Transfer, today payoutForm) (notes []string) {
 	if tr.inForce == len(r.events)-1 || r.Proc.Definition == "" {
 		return nil
 	}
-	stage, _ := r.Proc.Stage(tr.task.Stage)
+	stage, _ := r.Proc.Stage(tr.Task.Stage)
 	pays := r.recipientFields(stage)
 
 	was := r.formAt(tr, tr.inForce, today).describeRecipient(pays, r.Case)
@@ -372,14 +373,14 @@ func describeNewRecipient(was, is payments.Row, day calendar.Date) (notes []stri
 func (r payoutReader) addActions(p *payout) {
 	if pending := r.Case.Correction; pending != nil {
 		proposal, _ := slicex.Find(r.events, func(e procedure.Event) bool { return e.Seq == pending.Seq })
-		moved := correctedFieldsOf(proposal).Transfer
-		if moved != nil && moved.Task == p.task.ID && p.State == stateBefore(*moved) {
+		moved := CorrectedFieldsOf(proposal).Transfer
+		if moved != nil && moved.Task == p.task.ID && p.State == StateBefore(*moved) {
 			p.Notes = append(p.Notes, "已登记"+moved.Name()+"，等待确认")
 			return
 		}
 	}
 
-	payer, no := r.payerOf(p.task)
+	payer, no := r.PayerOf(p.task)
 	if no != nil || p.task.Unfinished() {
 		return
 	}
@@ -387,7 +388,7 @@ func (r payoutReader) addActions(p *payout) {
 	if !p.MayRepeat {
 		return
 	}
-	p.NeedsFile = r.needsVoucherFile(p.task)
+	p.NeedsFile = r.NeedsVoucherFile(p.task)
 
 	stage, _ := r.Proc.Stage(p.task.Stage)
 	payment := money.NewPayment(r.Proc, hook.Intake{}, r.events, stage, p.task.Set, payer, nil)
@@ -421,7 +422,7 @@ func (r payoutReader) divideAmongUnits(whole payout, listed json.RawMessage) []p
 
 		next, _ := slicex.Find(receipts, func(o record.Task) bool { return o.Seq > t.Seq && o.Post().Unit == unit })
 		if p.State == payments.Paid && next.Answer == procedure.Missing {
-			p.State, p.ReturnedOn = payments.Returned, answerDay(next)
+			p.State, p.ReturnedOn = payments.Returned, AnswerDay(next)
 			p.Notes = []string{"收款单位答复未收到"}
 		}
 		return p

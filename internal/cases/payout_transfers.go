@@ -18,12 +18,12 @@ import (
 // This file derives the transfers of a case's paying tasks from its events. A task has one transfer, and another for
 // each that the bank has returned. A correction of the form does not change what the bank was told to pay.
 
-// transfer is a payment of a task that is due or has been made.
-type transfer struct {
-	task            record.Task
-	nth             int // counts the task's transfers from 1
-	state           payments.State
-	day, returnedOn calendar.Date
+// Transfer is a payment of a task that is due or has been made.
+type Transfer struct {
+	Task            record.Task
+	Nth             int // counts the task's transfers from 1
+	State           payments.State
+	Day, returnedOn calendar.Date
 	// made is the index of the event that has recorded it, and inForce of the one after which the form had the values
 	// that were paid. The events from until on follow the transfer's return.
 	made, inForce, until int
@@ -35,7 +35,7 @@ type transfer struct {
 	decided int
 
 	// Of a transfer that repeats a returned one: the day of that return, and the time of its confirmation.
-	dueOn    calendar.Date
+	DueOn    calendar.Date
 	dueSince time.Time
 	// Of a due transfer: the day of an entry of it that has been revoked. The money may have gone all the same.
 	revokedDay calendar.Date
@@ -57,15 +57,15 @@ func isPayingStage(p procedure.Procedure, stage procedure.Stage) bool {
 	return stage.CanPay() && (p.Definition != "" || (stage.Pays != nil && !stage.Pays.IsInBook))
 }
 
-// hasPaid reports whether the answer to a task records a payment of a designed procedure.
-func (loaded Loaded) hasPaid(t record.Task) bool {
+// HasPaid reports whether the answer to a task records a payment of a designed procedure.
+func (loaded Loaded) HasPaid(t record.Task) bool {
 	stage, _ := loaded.Proc.Stage(t.Stage)
 	option, _ := stage.Option(t.Answer)
 	return loaded.Proc.Definition != "" && t.State == record.TaskDone && t.Added == "" && option.IsPayment()
 }
 
-// answerDay returns the day on which the step of an answered task took place.
-func answerDay(t record.Task) calendar.Date {
+// AnswerDay returns the day on which the step of an answered task took place.
+func AnswerDay(t record.Task) calendar.Date {
 	return cmp.Or(t.HappenedOn, calendar.DateOf(*t.ClosedAt))
 }
 
@@ -117,13 +117,13 @@ func (loaded Loaded) hasFailedSigning(t record.Task) bool {
 
 // listTransfers returns the transfers of a paying task, oldest first. events are those of money.EventTypes, and begin
 // with the filed form.
-func (loaded Loaded) listTransfers(events []procedure.Event, t record.Task) []transfer {
+func (loaded Loaded) listTransfers(events []procedure.Event, t record.Task) []Transfer {
 	now := len(events) - 1
-	due := transfer{task: t, nth: 1, state: payments.Due, made: now, inForce: now, until: len(events)}
+	due := Transfer{Task: t, Nth: 1, State: payments.Due, made: now, inForce: now, until: len(events)}
 	due.answered, due.decided = len(events), len(events)
-	all := []transfer{due}
+	all := []Transfer{due}
 	if t.Unfinished() {
-		all[0].day, _ = calendar.ParseDate(t.AsOwed().Day) // zero without a deadline
+		all[0].Day, _ = calendar.ParseDate(t.AsOwed().Day) // zero without a deadline
 		return all
 	}
 
@@ -133,8 +133,8 @@ func (loaded Loaded) listTransfers(events []procedure.Event, t record.Task) []tr
 		switch later := made.Transfer; {
 		case e.Type == procedure.TaskAnswered && answersTask(e, t.ID): // it replaces an answer that was taken back
 			due.answered = i
-			all = []transfer{due}
-			all[0].notePaid(events[:i+1], loaded.firstDayPaid(events, t), loaded.findDueTime(events, i, t))
+			all = []Transfer{due}
+			all[0].notePaid(events[:i+1], loaded.firstDayPaid(events, t), loaded.FindDueTime(events, i, t))
 			due.decided = all[0].inForce + 1
 			all[0].decided = due.decided
 			if repaid := findFormerRepayment(events, t, i); repaid > i {
@@ -145,15 +145,15 @@ func (loaded Loaded) listTransfers(events []procedure.Event, t record.Task) []tr
 			last.noteReturned(events[:i], later.Day)
 			last.returnReport, _ = slicex.Find(events, func(o procedure.Event) bool { return o.Seq == made.Proposal })
 			next := due
-			next.nth = len(all) + 1
-			next.dueOn, next.dueSince = later.Day, e.At
+			next.Nth = len(all) + 1
+			next.DueOn, next.dueSince = later.Day, e.At
 			all = append(all, next)
 		case later.IsRepeat():
 			last.notePaid(events[:i+1], later.Day, last.dueSince)
 		case later.Waiver == procedure.NotRepeated:
 			again := due
-			again.nth, again.revokedDay = last.nth, last.day
-			again.dueOn, again.dueSince = last.dueOn, last.dueSince
+			again.Nth, again.revokedDay = last.Nth, last.Day
+			again.DueOn, again.dueSince = last.DueOn, last.dueSince
 			*last = again
 		case len(all) > 1:
 			all = all[:len(all)-1]
@@ -165,7 +165,7 @@ func (loaded Loaded) listTransfers(events []procedure.Event, t record.Task) []tr
 
 // firstDayPaid returns the day of the transfer that the answer to a task records: the form's, if the stage asks for it.
 func (loaded Loaded) firstDayPaid(events []procedure.Event, t record.Task) calendar.Date {
-	day := answerDay(t)
+	day := AnswerDay(t)
 	if stage, _ := loaded.Proc.Stage(t.Stage); stage.DayField != "" {
 		var values map[string]json.RawMessage
 		_ = json.Unmarshal(formAfter(events), &values)   // it is a stored form
@@ -175,8 +175,8 @@ func (loaded Loaded) firstDayPaid(events []procedure.Event, t record.Task) calen
 }
 
 // notePaid notes that the last of some events records the transfer.
-func (tr *transfer) notePaid(events []procedure.Event, day calendar.Date, dueSince time.Time) {
-	tr.state, tr.day = payments.Paid, day
+func (tr *Transfer) notePaid(events []procedure.Event, day calendar.Date, dueSince time.Time) {
+	tr.State, tr.Day = payments.Paid, day
 	tr.made, tr.proof = len(events)-1, events[len(events)-1]
 	tr.inForce = tr.made
 	if before := money.FindFormOfDay(events[:tr.made], day, dueSince); before < tr.made-1 {
@@ -186,8 +186,8 @@ func (tr *transfer) notePaid(events []procedure.Event, day calendar.Date, dueSin
 
 // noteReturned notes a return that is confirmed after some events. What was corrected from its day on is meant for the
 // next transfer, even if the return was reported later.
-func (tr *transfer) noteReturned(events []procedure.Event, day calendar.Date) {
-	tr.state, tr.returnedOn = payments.Returned, day
+func (tr *Transfer) noteReturned(events []procedure.Event, day calendar.Date) {
+	tr.State, tr.returnedOn = payments.Returned, day
 	tr.until = tr.made + 1
 	for tr.until < len(events) && calendar.DateOf(events[tr.until].At).Before(day) {
 		tr.until++
@@ -196,18 +196,18 @@ func (tr *transfer) noteReturned(events []procedure.Event, day calendar.Date) {
 
 // followsReturnOf reports whether a transfer was made after the return of another. On the day of that return, the order
 // of the entries decides.
-func (tr transfer) followsReturnOf(returned transfer) bool {
-	if tr.day == returned.returnedOn {
+func (tr Transfer) followsReturnOf(returned Transfer) bool {
+	if tr.Day == returned.returnedOn {
 		return tr.proof.Seq > returned.returnReport.Seq
 	}
-	return tr.day.After(returned.returnedOn)
+	return tr.Day.After(returned.returnedOn)
 }
 
 // noteWaived notes that a returned transfer is not repeated, in a case with so many events.
-func (tr *transfer) noteWaived(waiver procedure.Waiver, events int) {
+func (tr *Transfer) noteWaived(waiver procedure.Waiver, events int) {
 	tr.isWaived = waiver == procedure.NotOwed
 	if waiver == procedure.NotReturned {
-		tr.state, tr.returnedOn = payments.Paid, calendar.Date{}
+		tr.State, tr.returnedOn = payments.Paid, calendar.Date{}
 		tr.until = events
 	}
 }
@@ -219,34 +219,34 @@ func answersTask(e procedure.Event, task string) bool {
 
 // withOwnCorrections returns the events whose corrections of what the payer has typed apply to the transfer. A second
 // transfer that was entered after a change of the form has none of them.
-func (tr transfer) withOwnCorrections(events []procedure.Event) []procedure.Event {
-	if tr.nth > 1 && tr.inForce < tr.made {
+func (tr Transfer) withOwnCorrections(events []procedure.Event) []procedure.Event {
+	if tr.Nth > 1 && tr.inForce < tr.made {
 		return events[:tr.inForce+1]
 	}
 	return events[:tr.until]
 }
 
 // restated returns the events up to the transfer, with its own corrections.
-func (tr transfer) restated(events []procedure.Event) []procedure.Event {
+func (tr Transfer) restated(events []procedure.Event) []procedure.Event {
 	events = procedure.Restate(tr.withOwnCorrections(events))
 	return events[:min(len(events), tr.made+1)]
 }
 
 // readSum returns the amount of a transfer.
-func (loaded Loaded) readSum(events []procedure.Event, tr transfer) money.Sum {
-	stage, _ := loaded.Proc.Stage(tr.task.Stage)
+func (loaded Loaded) readSum(events []procedure.Event, tr Transfer) money.Sum {
+	stage, _ := loaded.Proc.Stage(tr.Task.Stage)
 	sumAfter := func(events []procedure.Event) money.Sum {
-		payment := money.NewPayment(loaded.Proc, hook.Intake{}, events, stage, tr.task.Set, procedure.Actor{}, nil)
-		if tr.task.Unfinished() || len(events) <= tr.answered {
+		payment := money.NewPayment(loaded.Proc, hook.Intake{}, events, stage, tr.Task.Set, procedure.Actor{}, nil)
+		if tr.Task.Unfinished() || len(events) <= tr.answered {
 			return payment.SumToPay()
 		}
-		return payment.SumPaidBy(tr.task.ID)
+		return payment.SumPaidBy(tr.Task.ID)
 	}
 	if loaded.Proc.Definition == "" { // its reports count the corrected amount too
 		return sumAfter(tr.restated(events))
 	}
 
-	period := money.FindPeriod(loaded.Proc, events, tr.answered, stage, tr.task.Round)
+	period := money.FindPeriod(loaded.Proc, events, tr.answered, stage, tr.Task.Round)
 	if found, exists := period.FindForm(events, tr.decided, max(tr.decided, tr.inForce+1)); exists {
 		return found.Sum
 	}
@@ -256,7 +256,7 @@ func (loaded Loaded) readSum(events []procedure.Event, tr transfer) money.Sum {
 	hasChanged := tr.inForce < tr.made || slices.ContainsFunc(events[tr.inForce+1:], isCorrection)
 	switch {
 	case loaded.isTypedByPayer(stage, sum.Fields):
-	case tr.nth > 1 && tr.decided <= tr.answered: // it repeats a backdated transfer, with the corrections since then
+	case tr.Nth > 1 && tr.decided <= tr.answered: // it repeats a backdated transfer, with the corrections since then
 		return sumAfter(procedure.Restate(events[:tr.inForce+1])[:min(tr.decided, tr.inForce+1)])
 	case hasChanged:
 		return sumAfter(events[:tr.inForce+1])
@@ -265,11 +265,11 @@ func (loaded Loaded) readSum(events []procedure.Event, tr transfer) money.Sum {
 }
 
 // explainNoSum returns why a user for whom some fields are hidden is not given the sum of a transfer, or "".
-func (tr transfer) explainNoSum(sum money.Sum, hides func(field string) bool) string {
+func (tr Transfer) explainNoSum(sum money.Sum, hides func(field string) bool) string {
 	switch {
 	case slices.ContainsFunc(sum.Fields, hides):
 		return hiddenPayoutCell
-	case len(sum.Fields) == 0 && !tr.task.Unfinished():
+	case len(sum.Fields) == 0 && !tr.Task.Unfinished():
 		return emptyPayoutCell
 	}
 	return ""
@@ -300,11 +300,11 @@ func (loaded Loaded) addUpPaid(events []procedure.Event, hidden []string) (total
 	hidden = loaded.withFieldsOfTables(hidden)
 	hides := func(field string) bool { return slices.Contains(hidden, field) }
 
-	transfersOf := func(t record.Task) []transfer { return loaded.listTransfers(events, t) }
+	transfersOf := func(t record.Task) []Transfer { return loaded.listTransfers(events, t) }
 	for _, tr := range slicex.FlatMap(loaded.payingTasks(), transfersOf) {
-		if tr.state == payments.Paid {
+		if tr.State == payments.Paid {
 			sum := loaded.readSum(events, tr)
-			total.LastDay = calendar.Later(total.LastDay, tr.day)
+			total.LastDay = calendar.Later(total.LastDay, tr.Day)
 			total.NoSum = cmp.Or(total.NoSum, tr.explainNoSum(sum, hides))
 			total.Fen += sum.Fen
 		}

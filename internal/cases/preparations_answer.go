@@ -158,7 +158,7 @@ func (s *Service) PreparingDetail(ctx context.Context, task string) (*CaseDetail
 		return nil, errNotAssistant
 	}
 	d, err := s.Detail(ctx, t.Case, false)
-	if err != nil || loaded.isUnrecorded {
+	if err != nil || loaded.IsUnrecorded {
 		return d, err
 	}
 
@@ -219,9 +219,9 @@ func (s *Service) restoreHiddenFields(
 	}
 	current, err := s.Reader.CaseForm(ctx, loaded.Case.Number)
 	if err == nil {
-		form, err = copyFields(current, restoreNames(current, form, loaded.withheld.Names), hidden)
+		form, err = copyFields(current, RestoreNames(current, form, loaded.Withheld.Names), hidden)
 	}
-	return form, append(hidden, slicex.Map(loaded.withheld.Names, procedure.RollNames.Path)...), err
+	return form, append(hidden, slicex.Map(loaded.Withheld.Names, procedure.RollNames.Path)...), err
 }
 
 // PrepareAnswer validates an assistant's answer as if the task's holder gave it, and stores it as a preparation for the
@@ -274,8 +274,8 @@ func (s *Service) PrepareAnswer(ctx context.Context, task string, b TaskAction) 
 		return nil, s.maskRefusal(ctx, loaded, err)
 	}
 	p.Content.Target, p.Content.AlsoTo = checked.Command.Target, checked.Command.AlsoTo
-	if !checked.Input.assessed { // those of a correction are the proposer's
-		p.Content.Papers = record.AppendAttachmentIDs(nil, checked.Input.formAttachments)
+	if !checked.Input.Assessed { // those of a correction are the proposer's
+		p.Content.Papers = record.AppendAttachmentIDs(nil, checked.Input.FormAttachments)
 	}
 
 	all, err := s.Reader.Preparations(ctx, []string{p.Unit}, t.OpenedAt)
@@ -323,8 +323,8 @@ func (s *Service) loadPreparedAnswer(ctx context.Context, loaded Loaded, t recor
 		unread := slices.DeleteFunc(slices.Clone(loaded.Proc.Withheld.Names), func(c procedure.RollNames) bool {
 			return !slices.Contains(p.Content.Hidden, c.Path())
 		})
-		if len(loaded.withheld.Names) == 0 {
-			p.Content.Form = restoreNames(current, p.Content.Form, unread)
+		if len(loaded.Withheld.Names) == 0 {
+			p.Content.Form = RestoreNames(current, p.Content.Form, unread)
 		}
 
 		restored := slices.DeleteFunc(slices.Clone(p.Content.Hidden), func(field string) bool {

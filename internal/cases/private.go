@@ -31,7 +31,7 @@ func IsExaminer(ctx context.Context) bool {
 // applicant all entered ones. Others read the private fields of the stages that they hold. A computed field is hidden
 // only once it has a value. A caller that shows the user the other fields must note that: see Loaded.reading.
 func (loaded Loaded) HiddenFields() ([]string, error) {
-	if loaded.isUnrecorded {
+	if loaded.IsUnrecorded {
 		return loaded.Proc.Hidden(nil)
 	}
 
@@ -63,21 +63,6 @@ func (loaded Loaded) HiddenFields() ([]string, error) {
 	}), err
 }
 
-// maskFindings returns found without what it says about hidden fields. A blocking finding about one stays, with
-// a general message.
-func maskFindings(found []procedure.Finding, hidden []string) (masked procedure.Findings) {
-	for _, f := range found {
-		field, _, _ := strings.Cut(f.Field, ".")
-		switch {
-		case !slices.Contains(hidden, field):
-			masked = append(masked, f)
-		case IsBlocking(f):
-			masked.Block(f.Code, field, "所填内容与保密字段不符。您无权查看该字段，请与填写该字段的岗位核对")
-		}
-	}
-	return masked
-}
-
 // uncomputedFields returns the procedure's computed fields that have no value in the form yet. read returns the form.
 func uncomputedFields(p procedure.Procedure, read func() (json.RawMessage, error)) ([]string, error) {
 	if len(p.Computed) == 0 {
@@ -95,10 +80,10 @@ func uncomputedFields(p procedure.Procedure, read func() (json.RawMessage, error
 // isPartyToCase reports whether the form names the user, or a unit of the user, as a party. It is always false for
 // the case's filer.
 func (loaded Loaded) isPartyToCase() bool {
-	if len(loaded.parties) == 0 || loaded.Who.User.ID == loaded.Case.Initiator {
+	if len(loaded.Parties) == 0 || loaded.Who.User.ID == loaded.Case.Initiator {
 		return false
 	}
-	return procedure.Recusal{Parties: loaded.parties}.Reason(
+	return procedure.Recusal{Parties: loaded.Parties}.Reason(
 		newPerson(loaded.Who.User.ID, loaded.Who.User.Name, loaded.Who.Posts), "",
 	) != ""
 }
@@ -194,8 +179,8 @@ func copyFields(stored, sent json.RawMessage, fields []string) (json.RawMessage,
 	return json.Marshal(form)
 }
 
-// filterFiling removes the hidden fields, and the names and attachments that the user may not read from a filing.
-func (s *Service) filterFiling(ctx context.Context, loaded Loaded, v FilingView, hidden []string) (FilingView, error) {
+// FilterFiling removes the hidden fields, and the names and attachments that the user may not read from a filing.
+func (s *Service) FilterFiling(ctx context.Context, loaded Loaded, v FilingView, hidden []string) (FilingView, error) {
 	withheld, err := s.withheldFiles(ctx, loaded, hidden, v.Attachments...)
 	if err != nil {
 		return v, err
@@ -204,8 +189,8 @@ func (s *Service) filterFiling(ctx context.Context, loaded Loaded, v FilingView,
 	v.Attachments = slices.DeleteFunc(slices.Clone(v.Attachments), func(a record.Attachment) bool {
 		return IsAttachmentHidden(a, withheld, hidden)
 	})
-	v.Form, v.FormHash = hashedWithoutNames(v.Form, v.FormHash, loaded.withheld.Names)
-	v.Versions = versionsWithoutNames(v.Versions, loaded.withheld.Names)
+	v.Form, v.FormHash = hashedWithoutNames(v.Form, v.FormHash, loaded.Withheld.Names)
+	v.Versions = versionsWithoutNames(v.Versions, loaded.Withheld.Names)
 	filtered, err := v.withoutFields(hidden)
 	wholly := loaded.whollyHidden(hidden)
 	if err != nil {
@@ -294,7 +279,7 @@ func (loaded Loaded) WithheldEventFiles(e procedure.Event, hidden []string) []st
 		isOfHiddenAnswer := func(o procedure.CorrectedOpinion) bool { return asksForHidden(o.Stage) }
 		// A bank's slip shows the account. Whoever confirms the return must see it.
 		showsHiddenPayee := corrected.Transfer != nil && slices.ContainsFunc(loaded.Proc.Payees, isHidden) &&
-			!(loaded.isConfirming() && loaded.Case.Correction.Seq == e.Seq)
+			!(loaded.IsConfirming() && loaded.Case.Correction.Seq == e.Seq)
 		if showsHiddenPayee || slices.ContainsFunc(corrected.Fields, isHidden) ||
 			slices.ContainsFunc(corrected.Opinions, isOfHiddenAnswer) {
 			return e.Files
@@ -315,13 +300,13 @@ func (s *Service) withheldFiles(
 	ctx context.Context, loaded Loaded, hidden []string, files ...record.Attachment,
 ) (ids []string, err error) {
 	mayHideEvent := loaded.mayBeAccused() || loaded.mayNotReadMinutes()
-	if len(hidden) == 0 && len(loaded.withheld.Opinions) == 0 && !mayHideEvent {
+	if len(hidden) == 0 && len(loaded.Withheld.Opinions) == 0 && !mayHideEvent {
 		return nil, nil
 	}
 	sought := slicex.Map(files, func(a record.Attachment) string { return a.ID })
 	events, err := s.Reader.EventsWithFiles(ctx, loaded.Case.Number, sought)
 	// Who may read an opinion depends on its task. Load that task too, since it may be superseded.
-	if err == nil && len(loaded.withheld.Opinions) > 0 {
+	if err == nil && len(loaded.Withheld.Opinions) > 0 {
 		loaded.Tasks, err = s.addNamedTasks(ctx, loaded, events)
 	}
 	for _, e := range events {

@@ -34,7 +34,7 @@ func (s *Service) ReadableForm(ctx context.Context, number string) (ReadableForm
 	if err != nil {
 		return ReadableForm{}, err
 	}
-	if err := json.Unmarshal(withoutNames(current, loaded.withheld.Names), &form.values); err != nil {
+	if err := json.Unmarshal(withoutNames(current, loaded.Withheld.Names), &form.values); err != nil {
 		return ReadableForm{}, fmt.Errorf("the application of %s: %w", number, err)
 	}
 

@@ -111,7 +111,7 @@ func HasReplies(p procedure.Procedure) bool {
 
 // withoutShared returns hidden without the fields that the applicant has shared, if the user has held a task.
 func (loaded Loaded) withoutShared(hidden []string, form json.RawMessage) []string {
-	if !loaded.isUnrecorded && slices.ContainsFunc(loaded.Tasks, loaded.HoldsTask) {
+	if !loaded.IsUnrecorded && slices.ContainsFunc(loaded.Tasks, loaded.HoldsTask) {
 		return loaded.Proc.Unshared(hidden, form)
 	}
 	return hidden
@@ -216,7 +216,7 @@ func (r *formReader) readBatch(ctx context.Context, list []record.Case) (batch f
 		batch.cases = append(batch.cases, Loaded{
 			Now:   s.Clock.Now(),
 			Proc:  version.proc,
-			filed: version.filed,
+			Filed: version.filed,
 			Case:  kase,
 		})
 		if version.isRestricted {
@@ -276,7 +276,7 @@ func (r *formReader) findVersion(ctx context.Context, kase record.Case, start pr
 
 	r.versions[key] = formVersion{
 		proc:         loaded.Proc,
-		filed:        loaded.filed,
+		filed:        loaded.Filed,
 		private:      private,
 		isRestricted: len(private) > 0 || !loaded.Proc.Withheld.IsEmpty(),
 		hasReplies:   HasReplies(loaded.Proc),
@@ -304,7 +304,7 @@ func (batch formBatch) show(loaded Loaded) (ShownForm, error) {
 	hidden = loaded.withoutShared(hidden, form)
 	shown.Hidden = loaded.whollyHidden(hidden)
 	shown.Paid = loaded.addUpPaid(paidEvents, hidden)
-	shown.Values = withoutNames(form, loaded.withheld.Names)
+	shown.Values = withoutNames(form, loaded.Withheld.Names)
 	if len(hidden) > 0 {
 		shown.Values, err = loaded.withOwnRows(shown.Values, hidden)
 	}
@@ -326,10 +326,10 @@ func (r *formReader) addReadersRights(ctx context.Context, batch formBatch, load
 		return loaded, err
 	}
 
-	if loaded.parties, err = s.listNamedParties(ctx, loaded.Proc, form); err != nil {
+	if loaded.Parties, err = s.listNamedParties(ctx, loaded.Proc, form); err != nil {
 		return loaded, err
 	}
-	if loaded.parties, err = r.withPastStaffIfReader(ctx, loaded); err != nil {
+	if loaded.Parties, err = r.withPastStaffIfReader(ctx, loaded); err != nil {
 		return loaded, err
 	}
 
@@ -347,7 +347,7 @@ func (r *formReader) addReadersRights(ctx context.Context, batch formBatch, load
 // withPastStaffIfReader returns the parties of a case, and adds the past staff only if the user may be among them.
 func (r *formReader) withPastStaffIfReader(ctx context.Context, loaded Loaded) (_ []procedure.Party, err error) {
 	s := r.service
-	for _, party := range loaded.parties {
+	for _, party := range loaded.Parties {
 		if party.User != "" {
 			continue
 		}
@@ -361,11 +361,11 @@ func (r *formReader) withPastStaffIfReader(ctx context.Context, loaded Loaded) (
 		for _, user := range r.staff[unit] {
 			isMeant := party.Name == "" || identity.SameName(party.Name, user.Name)
 			if isMeant && loaded.readsAs(user.ID) {
-				return s.withPastStaff(ctx, loaded.Case.Number, loaded.parties)
+				return s.withPastStaff(ctx, loaded.Case.Number, loaded.Parties)
 			}
 		}
 	}
-	return loaded.parties, nil
+	return loaded.Parties, nil
 }
 
 // readsAs reports whether a recusal of an account applies to the session: see checkStageRecusal.

@@ -82,7 +82,7 @@ func (r Reading) NoteForm(form json.RawMessage) bool {
 		return false
 	}
 
-	for field, value := range decodeFields(form) {
+	for field, value := range DecodeFields(form) {
 		if r.isPrivate(field) && hasValue(value) {
 			r.note()
 			return true
@@ -103,34 +103,26 @@ func (r Reading) noteFiling(filing FilingView) {
 	}
 }
 
-func (r Reading) noteChanges(changes []procedure.ChangedValue) {
+// NoteChanges notes the reading if a changed value is of a private field.
+func (r Reading) NoteChanges(changes []procedure.ChangedValue) {
 	for _, change := range changes {
 		r.noteFields(change.Field)
-	}
-}
-
-func (r Reading) noteCorrections(view CorrectionsView) {
-	for _, made := range view.Made {
-		r.noteChanges(made.Changes)
-	}
-	if view.Pending != nil {
-		r.noteChanges(view.Pending.Changes)
 	}
 }
 
 // noteEvent notes the form and the changes of an event, and the facts with which a case has started.
 func (r Reading) noteEvent(line EventView) {
 	r.NoteForm(line.Fields)
-	r.noteChanges(line.Changes)
+	r.NoteChanges(line.Changes)
 
 	if line.Type == procedure.CaseStarted && len(r.private) > 0 {
-		r.NoteForm(decodeFields(decodeFields(line.Data)["filing"])["facts"])
+		r.NoteForm(DecodeFields(DecodeFields(line.Data)["filing"])["facts"])
 	}
 }
 
 // noteTaken notes the values that the form of a child case takes from this case.
 func (r Reading) noteTaken(prefill procedure.Prefill, child json.RawMessage) {
-	values := decodeFields(child)
+	values := DecodeFields(child)
 	for field, ours := range prefill.Take {
 		r.noteValue(ours, values[field])
 	}

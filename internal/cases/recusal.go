@@ -99,7 +99,7 @@ func (loaded Loaded) stageRecusal(name string) procedure.Recusal {
 	}
 
 	r := procedure.NewRecusal(loaded.Case.Filer(), loaded.Proc.ExcludesApplicant(stage, loaded.Case.InitiatorRole),
-		stage.Excludes, loaded.parties)
+		stage.Excludes, loaded.Parties)
 	r.Parties = append(r.Parties, loaded.authorsAsParties(stage, r.Applicant)...)
 	r.Parties = append(r.Parties, loaded.clerksAsParties(stage)...)
 	for _, confirmed := range stage.Confirms {

@@ -79,7 +79,7 @@ func (s *Service) loadReturnedFields(ctx context.Context, loaded Loaded, t recor
 
 	isReadable := func(field string) bool { return !slices.Contains(hidden, field) }
 	fields := slicex.Filter(loaded.Proc.Writable(t.Stage), isReadable)
-	form, err := copyFields(withoutNames(stored, loaded.withheld.Names), json.RawMessage("{}"), fields)
+	form, err := copyFields(withoutNames(stored, loaded.Withheld.Names), json.RawMessage("{}"), fields)
 	loaded.Reading(ctx).NoteForm(form)
 	return form, err
 }

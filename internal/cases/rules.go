@@ -34,11 +34,11 @@ func (s *Service) applyPinnedRules(ctx context.Context, loaded Loaded) (_ Loaded
 	if loaded.Proc.Pack == "" {
 		return loaded, nil
 	}
-	loaded.filed, err = s.pinnedRules.get(loaded.Case, func() (procedure.Filing, error) {
+	loaded.Filed, err = s.pinnedRules.get(loaded.Case, func() (procedure.Filing, error) {
 		return s.Filed(ctx, loaded.Case.Number)
 	})
 	if err == nil {
-		loaded.Proc, err = loaded.Proc.ForFiling(loaded.filed).Under(loaded.filed)
+		loaded.Proc, err = loaded.Proc.ForFiling(loaded.Filed).Under(loaded.Filed)
 		loaded.Tasks = withTodaysAnswers(loaded.Proc, loaded.Tasks)
 	}
 	return loaded, err
@@ -49,7 +49,7 @@ func (s *Service) applyPinnedRules(ctx context.Context, loaded Loaded) (_ Loaded
 func withTodaysAnswers(p procedure.Procedure, tasks []record.Task) []record.Task {
 	tasks = slices.Clone(tasks)
 	for i, t := range tasks {
-		if !t.Unfinished() || !isDecidingTask(t) {
+		if !t.Unfinished() || !IsDecidingTask(t) {
 			continue
 		}
 

@@ -18,14 +18,12 @@ import (
 )
 
 // sample is a small case for the tables of rules. The clerk sun has filed it. The user li works in the street's
-// office, which has the open task of the stage "review". For the rules of corrections, sun corrects the amount
-// that he has filed.
+// office, which has the open task of the stage "review".
 type sample struct {
-	assessment
+	CasePast
 	stage *procedure.Stage // "review"
 	task  *record.Task     // of that stage
 	other *record.Task     // of the street's head in the stage "decide"; it was closed without an answer
-	slip  *slip
 }
 
 func newSample() *sample {
@@ -76,11 +74,8 @@ func newSample() *sample {
 	s.other.State = record.TaskClosed
 	asUser("li", "street", procedure.StreetOffice)(s)
 
-	s.by = s.Case.Filer()
-	s.casePast.form = []byte(`{"amount":1,"payee":"甲"}`)
-	s.entries = []entry{{Event: procedure.Event{Seq: 1, Actor: s.by, Fields: s.casePast.form}}}
-	s.slips = []slip{{field: "amount", entry: s.entries[0]}}
-	s.slip = &s.slips[0]
+	s.Form = []byte(`{"amount":1,"payee":"甲"}`)
+	s.Entries = []Entry{{Event: procedure.Event{Seq: 1, Actor: s.Case.Filer(), Fields: s.Form}}}
 	return s
 }
 
@@ -166,7 +161,7 @@ func asSystem(scopes ...string) func(*sample) {
 
 // userIsParty names the present user in the form, as a party whom the review excludes.
 func userIsParty(s *sample) {
-	s.parties = []procedure.Party{{Kind: "payee", User: s.Who.User.ID}}
+	s.Parties = []procedure.Party{{Kind: "payee", User: s.Who.User.ID}}
 	s.stage.Excludes = []procedure.PartyKind{"payee"}
 }
 
@@ -174,11 +169,11 @@ func (s *sample) agree(t *record.Task, user string) {
 	t.State = record.TaskDone
 	t.Answer = procedure.Agree
 	t.ActorUser = user
-	t.Seq = int64(len(s.progress.Answers) + 2)
+	t.Seq = int64(len(s.Progress.Answers) + 2)
 	var answer procedure.TaskAnswer
 	answer.Task, answer.Seq = t.ID, t.Seq
 	answer.Actor = procedure.Actor{User: user, Unit: t.Holder.Unit, Role: t.Holder.Role}
-	s.progress.Answers = append(s.progress.Answers, answer)
+	s.Progress.Answers = append(s.Progress.Answers, answer)
 }
 
 func officeAgreed(s *sample) { s.agree(s.task, "li") }
@@ -200,15 +195,6 @@ func answerIs(answer procedure.Answer) func(*sample) {
 
 func stageAsks(field string) func(*sample) {
 	return func(s *sample) { s.stage.EditsForm, s.stage.Asks = true, []string{field} }
-}
-
-// slipInReview moves the slip to the office's answer. The empty field stands for its opinion.
-func slipInReview(field string) func(*sample) {
-	return func(s *sample) {
-		answer := s.progress.Answers[0].Event
-		*s.slip = slip{field: field, entry: entry{Event: answer, task: *s.task, isOpinion: field == ""}}
-		s.by = answer.Actor
-	}
 }
 
 func caseIs(state procedure.CaseState) func(*sample) {

@@ -112,7 +112,7 @@ func (loaded Loaded) closeReviewAction(review string) Action {
 		Action:     procedure.ActCloseReview,
 		Label:      procedure.ActCloseReview.Title(),
 		Next:       "下一步：送" + loaded.secretariat.Meeting + "审定。尚未答复的部门记为未反馈，不视为同意。",
-		Irrelevant: !isSecretary || !slices.Contains(loaded.snapshot.Open, review),
+		Irrelevant: !isSecretary || !slices.Contains(loaded.Snapshot.Open, review),
 	}
 	o := loaded.authorize(Action{ActionView: view}, by)
 	if !isSecretary {

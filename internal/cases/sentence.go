@@ -88,7 +88,7 @@ func (s *Service) describeCase(
 
 // waitsForTask reports whether the case waits for the holder of t.
 func (loaded Loaded) waitsForTask(t record.Task) bool {
-	return t.Unfinished() && !t.Optional && !t.IsSpare(loaded.Tasks) && !loaded.waitsForCorrection(t)
+	return t.Unfinished() && !t.Optional && !t.IsSpare(loaded.Tasks) && !loaded.WaitsForCorrection(t)
 }
 
 // listOpenWaits converts the open ones of waits to the input of a status sentence.
@@ -123,8 +123,8 @@ func withWaitNotes(said wording.Sentence, p procedure.Procedure, waits []record.
 	return said
 }
 
-// waitsForCorrection reports whether t cannot be answered until the pending correction is confirmed or dropped.
-func (loaded Loaded) waitsForCorrection(t record.Task) bool {
+// WaitsForCorrection reports whether t cannot be answered until the pending correction is confirmed or dropped.
+func (loaded Loaded) WaitsForCorrection(t record.Task) bool {
 	pending := loaded.Case.Correction
 	stage, _ := loaded.Proc.Stage(t.Stage)
 	return pending.IsHolding(stage) || pending.HasAnswerTo(t.ID)
@@ -167,7 +167,7 @@ func (loaded Loaded) findRefusalReason() string {
 		stage, _ := loaded.Proc.Stage(t.Stage)
 		// Work that was done early is paid after the refusal.
 		settlesDebt := loaded.Proc.WorkAcceptance != nil && stage.Binding
-		if t.State != record.TaskDone || t.ClosedAt == nil || !isDecidingTask(t) || settlesDebt {
+		if t.State != record.TaskDone || t.ClosedAt == nil || !IsDecidingTask(t) || settlesDebt {
 			continue
 		}
 		if last.ClosedAt == nil || cmp.Or(t.ClosedAt.Compare(*last.ClosedAt), cmp.Compare(t.Seq, last.Seq)) > 0 {

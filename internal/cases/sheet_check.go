@@ -73,7 +73,7 @@ func overlayForm(form, set json.RawMessage) (json.RawMessage, error) {
 		return nil, procedure.Invalidf("form.malformed", "申请表格式有误。")
 	}
 
-	fields := decodeFields(form)
+	fields := DecodeFields(form)
 	for field, value := range changed {
 		fields[field] = value
 		if string(value) == "null" {

@@ -30,7 +30,7 @@ func (s *Service) checkResultAhead(
 	if err := s.checkRefusedAnswer(ctx, loaded, task, in.Answer); err != nil {
 		return nil, err
 	}
-	if err := s.validateInput(ctx, action, input{Opinion: in.Opinion}, task.Case); err != nil {
+	if err := s.ValidateInput(ctx, action, Input{Opinion: in.Opinion}, task.Case); err != nil {
 		return nil, err
 	}
 
@@ -120,7 +120,7 @@ func (s *Service) addProposedValues(
 			fields[field] = proposed
 		}
 	}
-	for field, value := range decodeFields(set) {
+	for field, value := range DecodeFields(set) {
 		fields[field] = value
 	}
 	return json.Marshal(fields)
@@ -143,10 +143,10 @@ func (s *Service) checkDecidedForm(
 	}
 
 	if why, isRefused := edited.check.Refuses[answer.Answer]; isRefused {
-		return blockedFilingError(hook.Check{Findings: []procedure.Finding{why}})
+		return BlockedFilingError(hook.Check{Findings: []procedure.Finding{why}})
 	}
 	if !edited.check.OK {
-		return blockedFilingError(edited.check)
+		return BlockedFilingError(edited.check)
 	}
 	return nil
 }

@@ -36,7 +36,7 @@ func (s *Service) deferCase(
 		Ground:   procedure.GroundDeferred,
 		Happened: &procedure.Happened{Day: day, Backfilled: meetsPassedDeadline(task, day, loaded.Now)},
 	}
-	if no := loaded.withSnapshot().snapshot.May(pause); no != nil {
+	if no := loaded.WithSnapshot().Snapshot.May(pause); no != nil {
 		return no
 	}
 
@@ -45,7 +45,7 @@ func (s *Service) deferCase(
 		return err
 	}
 
-	stored, err := s.storeWithInput(ctx, call.Part("pause"), loaded.Case, nil, pause, input{Opinion: reason})
+	stored, err := s.storeWithInput(ctx, call.Part("pause"), loaded.Case, nil, pause, Input{Opinion: reason})
 	if err != nil {
 		return err
 	}
@@ -54,7 +54,7 @@ func (s *Service) deferCase(
 	if err := s.deleteEntry(ctx, task); err != nil {
 		return err
 	}
-	err = requireDone(s.deliver(ctx, *stored, nil))
+	err = RequireDone(s.deliver(ctx, *stored, nil))
 	if errors.Is(err, ErrUnconfirmed) {
 		return procedure.Conflictf("meeting.deferring", "本件的暂缓已提交，正在处理，请稍后刷新查看。")
 	}

@@ -108,7 +108,7 @@ func (loaded Loaded) checkEntering(by procedure.Actor) *procedure.Error {
 		return procedure.Conflictf("meeting.day_pending", "会议结果已确认，会议日期待上级核实。")
 	case task.Holder.IsMissing():
 		return procedure.Conflictf("meeting.no_convenor", "本区未设%s，请系统管理员任命。", task.Holder.Role.Title())
-	case task.Holder.User != "" || !isDecidingTask(task):
+	case task.Holder.User != "" || !IsDecidingTask(task):
 		return procedure.Conflictf("meeting.handed_on", "本件已交由%s办理，须由其本人在办件中答复。", task.Holder.Title())
 	}
 	return loaded.checkStageRecusal(by, task.Stage, assignedPost(loaded.Tasks, task).Unit)
@@ -116,9 +116,9 @@ func (loaded Loaded) checkEntering(by procedure.Actor) *procedure.Error {
 
 // checkClosingForResult returns why by cannot bring the case to the meeting by closing its review, or nil.
 func (loaded Loaded) checkClosingForResult(by procedure.Actor) *procedure.Error {
-	loaded = loaded.withSnapshot()
+	loaded = loaded.WithSnapshot()
 	review, _ := loaded.Proc.ClosableReview()
-	if !slices.Contains(loaded.snapshot.Open, review.Name) {
+	if !slices.Contains(loaded.Snapshot.Open, review.Name) {
 		return errNotAtMeeting
 	}
 	if no := loaded.checkStageRecusal(by, loaded.secretariat.Stage, ""); no != nil {
@@ -130,7 +130,7 @@ func (loaded Loaded) checkClosingForResult(by procedure.Actor) *procedure.Error 
 // earliestMeetingDay returns the first day that the result of the awaited meeting may name.
 func (loaded Loaded) earliestMeetingDay() calendar.Date {
 	if task, found := loaded.findMeetingTask(); found {
-		return loaded.firstDayOfStep(task)
+		return loaded.FirstDayOfStep(task)
 	}
 	return loaded.firstDayOfMeeting()
 }
@@ -186,7 +186,7 @@ func (s *Service) closeReviewForResult(
 	}
 
 	action := CaseAction{Action: procedure.ActCloseReview, isAfterMeeting: true}
-	err := requireDone(s.ActOnCase(ctx, call.Part("review"), loaded.Case.Number, action))
+	err := RequireDone(s.ActOnCase(ctx, call.Part("review"), loaded.Case.Number, action))
 	if errors.Is(err, ErrUnconfirmed) {
 		return loaded, procedure.Conflictf("meeting.closing", "正在结束本件的会审，请稍后重新提交。")
 	}

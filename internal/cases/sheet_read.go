@@ -92,7 +92,7 @@ func (s *Service) ReadForSheet(ctx context.Context, number string) (*SheetCase, 
 	}
 
 	review, _ := loaded.Proc.ClosableReview()
-	c.IsReady = c.Task != nil || slices.Contains(loaded.withSnapshot().snapshot.Open, review.Name)
+	c.IsReady = c.Task != nil || slices.Contains(loaded.WithSnapshot().Snapshot.Open, review.Name)
 	if c.IsReady {
 		c.EarliestDay = loaded.earliestMeetingDay()
 		if c.Brief, err = s.loadMeetingBrief(ctx, loaded, d); err != nil {
@@ -172,7 +172,7 @@ func (s *Service) loadEntry(ctx context.Context, loaded Loaded, filing FilingVie
 	}
 	entry.Changes = loaded.describeDecidedChanges(filing, filing.Form, decided)
 
-	task := loaded.findTask(p.Task)
+	task := loaded.FindTask(p.Task)
 	if !isStillFor(p, task) {
 		entry.State = entryVoid
 		return entry, nil
@@ -205,7 +205,7 @@ func (loaded Loaded) describeDecidedChanges(
 ) (changes []procedure.ChangedValue) {
 	stage, _ := loaded.Proc.Stage(loaded.secretariat.Stage)
 	layout := readFormLayout(filing)
-	before, after := decodeFields(applied), decodeFields(decided)
+	before, after := DecodeFields(applied), DecodeFields(decided)
 
 	inEither := map[string]json.RawMessage{}
 	maps.Copy(inEither, before)

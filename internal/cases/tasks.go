@@ -130,7 +130,7 @@ func (s *Service) buildTaskRow(
 			return row, err
 		}
 		t = loaded.Tasks[0] // with today's answers
-		if loaded.parties, err = s.loadParties(ctx, loaded.Proc, t.Case, s.lazyForm(ctx, t.Case)); err != nil {
+		if loaded.Parties, err = s.loadParties(ctx, loaded.Proc, t.Case, s.lazyForm(ctx, t.Case)); err != nil {
 			return row, err
 		}
 		if loaded, err = s.loadClerks(ctx, loaded); err != nil {
@@ -264,7 +264,7 @@ func (s *Service) Task(ctx context.Context, id string) (*TaskDetail, error) {
 	}
 
 	var actions []Action
-	if !loaded.isUnrecorded { // see detailBuilder.explainUnrecorded
+	if !loaded.IsUnrecorded { // see detailBuilder.explainUnrecorded
 		actions = removeOperatorActions(loaded.TaskActions(t), loaded.Who)
 	}
 

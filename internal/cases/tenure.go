@@ -67,7 +67,7 @@ func (loaded Loaded) requirePost(c procedure.Command) *procedure.Error {
 // requireHolder returns why the session may not work on a task, or nil.
 func (loaded Loaded) requireHolder(t record.Task) *procedure.Error {
 	by := loaded.actorForAnswer(t)
-	if no := loaded.withSnapshot().snapshot.CheckHolder(t.ID, by); no != nil || loaded.answersBesideHolder(t) {
+	if no := loaded.WithSnapshot().Snapshot.CheckHolder(t.ID, by); no != nil || loaded.answersBesideHolder(t) {
 		return no
 	}
 	return loaded.requirePost(procedure.Command{Action: procedure.ActAnswer, Task: t.ID, Actor: by})

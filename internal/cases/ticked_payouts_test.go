@@ -131,8 +131,8 @@ func TestADayThatAnEarlierReleaseHasMovedBeyondItsEntryIsARepayment(t *testing.T
 	reworded := procedure.NewEvent(procedure.OpinionCorrected, entered, procedure.SystemEngine, "",
 		procedure.CorrectedOpinion{Task: task.ID})
 	reworded.Note = "银行退票"
-	assert.Empty(t, hintAtFormerReturn(events, transfer{task: task, nth: 1}))
-	assert.NotEmpty(t, hintAtFormerReturn(append(events, reworded), transfer{task: task, nth: 1}))
+	assert.Empty(t, hintAtFormerReturn(events, Transfer{Task: task, Nth: 1}))
+	assert.NotEmpty(t, hintAtFormerReturn(append(events, reworded), Transfer{Task: task, Nth: 1}))
 }
 
 func TestTheRemarksOnAPaymentHaveNoIdentityNumber(t *testing.T) {

@@ -18,7 +18,7 @@ func (s *Service) urgeCase(
 		return nil, err
 	}
 
-	task, no := loaded.withSnapshot().findTaskToUrge()
+	task, no := loaded.WithSnapshot().findTaskToUrge()
 	if no != nil {
 		return s.RefuseOrReplay(ctx, call, Prepared{Case: loaded.Case}, no)
 	}

@@ -10,7 +10,7 @@ import (
 func TestWhichTaskOfACaseIsUrged(t *testing.T) {
 	t.Parallel()
 	rule := ruleOf(t, func(s *sample) string {
-		id, refusal := s.withSnapshot().findTaskToUrge()
+		id, refusal := s.WithSnapshot().findTaskToUrge()
 		return id + codeOrNone(refusal)
 	}, asFiler)
 

@@ -39,6 +39,6 @@ func (b *detailBuilder) addStepsVersions(context.Context) error {
 	if !isListed {
 		current = b.loaded.Proc
 	}
-	b.detail.StepsVersions = StepsVersionsOf(current, b.loaded.filed, b.loaded.Case.Version)
+	b.detail.StepsVersions = StepsVersionsOf(current, b.loaded.Filed, b.loaded.Case.Version)
 	return nil
 }

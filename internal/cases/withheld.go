@@ -42,7 +42,7 @@ func (s *Service) applyWithheld(ctx context.Context, loaded Loaded) (Loaded, err
 		return loaded, nil
 	}
 
-	loaded.withheld = procedure.Withheld{
+	loaded.Withheld = procedure.Withheld{
 		Names:    declared.Names,
 		Opinions: slices.DeleteFunc(slices.Clone(declared.Opinions), loaded.readsOpinion),
 	}
@@ -53,7 +53,7 @@ func (s *Service) applyWithheld(ctx context.Context, loaded Loaded) (Loaded, err
 			return loaded, err
 		}
 		if may {
-			loaded.withheld.Names = nil
+			loaded.Withheld.Names = nil
 		}
 	}
 
@@ -80,7 +80,7 @@ func (loaded Loaded) readsOpinion(o procedure.PrivateOpinion) bool {
 // withholdsAnswer reports whether the user may not read the opinion and files of an answer to t. Whoever holds t reads
 // his own, even if the task was only passed on to him, unless he is recused.
 func (loaded Loaded) withholdsAnswer(t record.Task, answer procedure.Answer) bool {
-	if !loaded.withheld.HasOpinion(t.Stage, answer) {
+	if !loaded.Withheld.HasOpinion(t.Stage, answer) {
 		return false
 	}
 	return !loaded.HoldsTask(t) || loaded.checkTaskRecusal(t) != nil
@@ -131,14 +131,14 @@ func (loaded Loaded) isPrivateAnswer(e procedure.Event, isPrivate func(record.Ta
 	var moved procedure.Moved
 	if e.Type == procedure.TaskMoved && json.Unmarshal(e.Data, &moved) == nil {
 		isHandedBackByHelper := moved.How == procedure.ActAnswer
-		return isHandedBackByHelper && isPrivate(loaded.findTask(moved.Task), helpersReply)
+		return isHandedBackByHelper && isPrivate(loaded.FindTask(moved.Task), helpersReply)
 	}
 	var answered procedure.Answered
 	if e.Type != procedure.TaskAnswered || json.Unmarshal(e.Data, &answered) != nil {
 		return false
 	}
 
-	t := loaded.findTask(answered.Task)
+	t := loaded.FindTask(answered.Task)
 	t.Stage = answered.Stage // a superseded task may not be loaded
 	return isPrivate(t, answered.Answer)
 }
@@ -147,7 +147,7 @@ func (loaded Loaded) isPrivateAnswer(e procedure.Event, isPrivate func(record.Ta
 func (loaded Loaded) isPrivateCorrection(
 	o procedure.CorrectedOpinion, isPrivate func(record.Task, procedure.Answer) bool,
 ) bool {
-	t := loaded.findTask(o.Task)
+	t := loaded.FindTask(o.Task)
 	t.Stage = o.Stage
 	if t.Answer != procedure.NoAnswer {
 		return isPrivate(t, t.Answer)
@@ -156,8 +156,8 @@ func (loaded Loaded) isPrivateCorrection(
 	return slices.ContainsFunc(stage.Options, func(option procedure.Option) bool { return isPrivate(t, option.Answer) })
 }
 
-// withholdsCorrected reports whether the user may not read an opinion that a correction changes.
-func (loaded Loaded) withholdsCorrected(o procedure.CorrectedOpinion) bool {
+// WithholdsCorrected reports whether the user may not read an opinion that a correction changes.
+func (loaded Loaded) WithholdsCorrected(o procedure.CorrectedOpinion) bool {
 	return loaded.isPrivateCorrection(o, loaded.withholdsAnswer)
 }
 
@@ -171,13 +171,13 @@ func (loaded Loaded) withholdsFiles(e procedure.Event) bool {
 		return true
 	case loaded.mayNotReadMinutes() && hasMinutes(e):
 		return true
-	case len(loaded.withheld.Opinions) == 0:
+	case len(loaded.Withheld.Opinions) == 0:
 		return false
 	case e.Type == procedure.CaseStarted:
-		return loaded.withheld.HasOpinion(filing, procedure.NoAnswer)
+		return loaded.Withheld.HasOpinion(filing, procedure.NoAnswer)
 	case e.Type == procedure.CorrectionProposed || e.Type == procedure.CaseCorrected:
-		return loaded.withheld.HasOpinion(filing, procedure.NoAnswer) ||
-			slices.ContainsFunc(correctedFieldsOf(e).Opinions, loaded.withholdsCorrected)
+		return loaded.Withheld.HasOpinion(filing, procedure.NoAnswer) ||
+			slices.ContainsFunc(CorrectedFieldsOf(e).Opinions, loaded.WithholdsCorrected)
 	}
 	return loaded.isPrivateAnswer(e, loaded.withholdsAnswer)
 }
@@ -196,7 +196,7 @@ func (loaded Loaded) eventWithoutWithheld(e procedure.Event) procedure.Event {
 
 	e = loaded.conceal.applyToEvent(e)
 	e.Hash, e.Prev = "", ""
-	e.Fields = withoutNames(e.Fields, loaded.withheld.Names)
+	e.Fields = withoutNames(e.Fields, loaded.Withheld.Names)
 	if loaded.withholdsNote(e) {
 		e.Note = withheldOpinion
 	}
@@ -208,7 +208,7 @@ func (s *Service) hasWithheld(ctx context.Context, loaded Loaded) (bool, error) 
 	if hides, err := s.hasHiddenComplaint(ctx, loaded); hides || err != nil {
 		return hides, err
 	}
-	if loaded.withheld.IsEmpty() && loaded.conceal == nil {
+	if loaded.Withheld.IsEmpty() && loaded.conceal == nil {
 		return false, nil
 	}
 
@@ -216,7 +216,7 @@ func (s *Service) hasWithheld(ctx context.Context, loaded Loaded) (bool, error) 
 	// case was loaded are read too.
 	events, _, err := s.loadEventsWithFiledForm(ctx, record.Case{Number: loaded.Case.Number})
 	return slices.ContainsFunc(events, func(e procedure.Event) bool {
-		hasNames := len(listNames(e.Fields, loaded.withheld.Names)) > 0
+		hasNames := len(listNames(e.Fields, loaded.Withheld.Names)) > 0
 		return loaded.withholdsNote(e) || hasNames || loaded.concealsEvent(e)
 	}), err
 }
@@ -242,7 +242,7 @@ func (loaded Loaded) listSensitiveTexts(events []procedure.Event) (texts []strin
 	columns := slicex.Filter(loaded.Proc.Withheld.Names, func(c procedure.RollNames) bool { return !c.IsChoice })
 
 	for _, e := range events {
-		if len(loaded.withheld.Names) == 0 {
+		if len(loaded.Withheld.Names) == 0 {
 			texts = append(texts, listNames(e.Fields, columns)...)
 		}
 		if e.Note != "" && loaded.isPrivateAnswer(e, isPrivate) && !loaded.withholdsNote(e) {
@@ -272,14 +272,14 @@ func (s *Service) OpenDraft(ctx context.Context, d record.Draft) (record.Draft, 
 	loaded, err := s.LoadCurrent(ctx, kept.Case)
 	if procedure.IsNotFound(err) {
 		p, _ := s.Procedure(d.Kind)
-		loaded.withheld = p.Withheld
+		loaded.Withheld = p.Withheld
 	} else if err != nil {
 		return d, err
 	}
 
 	d.Form, err = editMembers(d.Form, func(name string, value json.RawMessage) (json.RawMessage, error) {
 		if name == "fields" {
-			return withoutNames(value, loaded.withheld.Names), nil
+			return withoutNames(value, loaded.Withheld.Names), nil
 		}
 		return value, nil
 	})

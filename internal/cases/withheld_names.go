@@ -21,7 +21,7 @@ type tableRow map[string]json.RawMessage
 
 // readTable returns the rows of a table; none if the form does not have it, or has something else in its place.
 func readTable(form json.RawMessage, table string) (rows []tableRow) {
-	if json.Unmarshal(decodeFields(form)[table], &rows) != nil {
+	if json.Unmarshal(DecodeFields(form)[table], &rows) != nil {
 		return nil
 	}
 	return rows
@@ -113,9 +113,9 @@ func hashedWithoutNames(form json.RawMessage, hash string, columns []procedure.R
 	return withoutNames(form, columns), ""
 }
 
-// restoreNames puts the names that withoutNames has hidden back into the submitted form sent. The user can thus add
+// RestoreNames puts the names that withoutNames has hidden back into the submitted form sent. The user can thus add
 // names to a row, but can remove them only by removing the whole row.
-func restoreNames(stored, sent json.RawMessage, columns []procedure.RollNames) json.RawMessage {
+func RestoreNames(stored, sent json.RawMessage, columns []procedure.RollNames) json.RawMessage {
 	for _, c := range columns {
 		before, rows := readTable(stored, c.Table), readTable(sent, c.Table)
 		changed := false
@@ -174,10 +174,10 @@ func findStoredRow(stored, sent []tableRow, i int, c procedure.RollNames) tableR
 	return nil
 }
 
-// maskNames returns found without the messages that quote a name which is withheld from the user in the form stored.
-func (loaded Loaded) maskNames(found []procedure.Finding, stored json.RawMessage) []procedure.Finding {
+// MaskNames returns found without the messages that quote a name which is withheld from the user in the form stored.
+func (loaded Loaded) MaskNames(found []procedure.Finding, stored json.RawMessage) []procedure.Finding {
 	found = slices.Clone(found)
-	for _, c := range loaded.withheld.Names {
+	for _, c := range loaded.Withheld.Names {
 		names := listNames(stored, []procedure.RollNames{c})
 		for i, f := range found {
 			quotes := func(numbered string) bool {
@@ -195,17 +195,28 @@ func (loaded Loaded) maskNames(found []procedure.Finding, stored json.RawMessage
 // maskRefusal is maskNames for the refusal of a form that was checked with another person's rights.
 func (s *Service) maskRefusal(ctx context.Context, loaded Loaded, refusal error) error {
 	no := procedure.AsError(refusal)
-	if no == nil || len(loaded.withheld.Names) == 0 {
+	if no == nil || len(loaded.Withheld.Names) == 0 {
 		return refusal
 	}
 	stored, err := s.Reader.CaseForm(ctx, loaded.Case.Number)
 	if err != nil {
 		return err
 	}
-	found := refusalAsFindings(no)
-	masked := loaded.maskNames(found, stored)
+	found := RefusalAsFindings(no)
+	masked := loaded.MaskNames(found, stored)
 	if slices.EqualFunc(found, masked, func(a, b procedure.Finding) bool { return a.Message == b.Message }) {
 		return refusal
 	}
-	return blockedFilingError(hook.Check{Findings: masked})
+	return BlockedFilingError(hook.Check{Findings: masked})
+}
+
+// RefusalAsFindings returns a refusal as blocking findings, one for each field that it names.
+func RefusalAsFindings(no *procedure.Error) (found procedure.Findings) {
+	for _, f := range no.Fields {
+		found.Block(f.Code, strings.TrimPrefix(strings.TrimPrefix(f.Path, "form"), "."), "%s", f.Message)
+	}
+	if len(found) == 0 {
+		found.Block(no.Code, "", "%s", no.Message)
+	}
+	return found
 }

@@ -38,7 +38,7 @@ func TestWithheldNamesAreRestored(t *testing.T) {
 		"empty rows": {`{"boxes":[null,null]}`, `{"boxes":[null,null]}`},
 		"no table":   {`{"boxes":7}`, `{"boxes":7}`},
 	} {
-		require.JSONEq(t, c.want, string(restoreNames([]byte(formWithNames), []byte(c.sent), boxVoters())), name)
+		require.JSONEq(t, c.want, string(RestoreNames([]byte(formWithNames), []byte(c.sent), boxVoters())), name)
 	}
 }
 
@@ -49,7 +49,7 @@ func TestFindingsQuoteNoWithheldName(t *testing.T) {
 		{Code: "box", Message: "名单上没有丙"},
 		{Code: "staff", Message: "甲是候选人"},
 	}
-	masked := Loaded{withheld: procedure.Withheld{Names: boxVoters()}}.maskNames(found, []byte(formWithNames))
+	masked := Loaded{Withheld: procedure.Withheld{Names: boxVoters()}}.MaskNames(found, []byte(formWithNames))
 	require.NotContains(t, masked[0].Message, "甲")
 	require.Equal(t, found[1:], masked[1:])
 }

@@ -21,7 +21,7 @@ func TestAWithheldTextStaysWithItsPerson(t *testing.T) {
 		`{"name":"乙","no":"3"}`:                  `{"name":"乙","no":"3"}`,
 		`{"name":"甲","no":"1","born":"1971-01"}`: `{"name":"甲","no":"1","born":"1971-01"}`,
 	} {
-		restored := restoreNames([]byte(stored), []byte(`{"people":[`+sent+`]}`), born)
+		restored := RestoreNames([]byte(stored), []byte(`{"people":[`+sent+`]}`), born)
 		require.JSONEq(t, `{"people":[`+want+`]}`, string(restored), sent)
 	}
 }

@@ -27,7 +27,7 @@ func TestWhereAPrivateOpinionIsWithheld(t *testing.T) {
 	private := func(stage string, answer procedure.Answer) func(*sample) {
 		return func(s *sample) {
 			s.Proc.Withheld.Opinions = []procedure.PrivateOpinion{{Stage: stage, Answer: answer}}
-			s.withheld = s.Proc.Withheld
+			s.Withheld = s.Proc.Withheld
 		}
 	}
 	refusals := private("review", procedure.Object)

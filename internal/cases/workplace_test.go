@@ -14,6 +14,7 @@ import (
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/record"
 )
 
@@ -42,18 +43,18 @@ func newWorkplace() *workplace {
 	w := casestest.NewWorkplace()
 	store := workplaceStore{Store: casestest.Store{W: w}}
 	service := &Service{
-		Access:    w.Access,
-		Reader:    store,
-		People:    store,
-		Lists:     store,
-		Commands:  store,
-		Drafts:    store,
-		Engine:    store,
-		Simulator: store,
-		Catalog:   w.Catalog,
-		Intakes:   w.Intakes,
-		Clock:     w.Clock(),
-		Logger:    slog.New(slog.DiscardHandler),
+		Access:   w.Access,
+		Reader:   store,
+		People:   store,
+		Lists:    store,
+		Commands: store,
+		Drafts:   store,
+		Engine:   store,
+		Assessor: noAssessment{},
+		Catalog:  w.Catalog,
+		Intakes:  w.Intakes,
+		Clock:    w.Clock(),
+		Logger:   slog.New(slog.DiscardHandler),
 	}
 	return &workplace{Workplace: w, service: service}
 }
@@ -133,4 +134,15 @@ type oneDefinition struct {
 
 func (d oneDefinition) Published(context.Context, procedure.Kind, int) (*flow.Published, error) {
 	return &flow.Published{Definition: d.definition}, nil
+}
+
+// noAssessment is an Assessor that finds nothing.
+type noAssessment struct{}
+
+func (noAssessment) Reassess(context.Context, Loaded, record.Task, *Prepared) error { return nil }
+
+func (noAssessment) FindBrokenRules(
+	context.Context, Loaded, hook.Intake, record.Task, json.RawMessage, json.RawMessage,
+) ([]procedure.Finding, error) {
+	return nil, nil
 }

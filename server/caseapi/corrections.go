@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/corrections"
 	"gongzhi/server/rest"
 )
 
@@ -14,7 +15,7 @@ import (
 
 // CorrectionDraft is a correction that is being typed.
 type CorrectionDraft struct {
-	cases.CorrectionRequest
+	corrections.CorrectionRequest
 	Mark []string `json:"mark,omitempty" maxItems:"500" doc:"the fields for which the reply has marks; values must have those that are not empty"`
 }
 
@@ -35,26 +36,26 @@ func (s *Service) correctionRoutes() []rest.Route {
 	}
 }
 
-func (s *Service) listCorrections(ctx context.Context, in *rest.CasePath) (*rest.Reply[*cases.CorrectionsView], error) {
-	return rest.ReplyOf(s.Cases.Corrections(ctx, in.Number))
+func (s *Service) listCorrections(ctx context.Context, in *rest.CasePath) (*rest.Reply[*corrections.CorrectionsView], error) {
+	return rest.ReplyOf(s.Corrections.Corrections(ctx, in.Number))
 }
 
 func (s *Service) previewCorrection(
 	ctx context.Context, in *rest.CaseBody[CorrectionDraft],
-) (*rest.Reply[*cases.CorrectionPreview], error) {
-	preview, err := s.Cases.PreviewCorrection(ctx, in.Number, in.Body.CorrectionRequest)
+) (*rest.Reply[*corrections.CorrectionPreview], error) {
+	preview, err := s.Corrections.PreviewCorrection(ctx, in.Number, in.Body.CorrectionRequest)
 	if err == nil && len(in.Body.Mark) > 0 {
-		preview.Marks, err = s.Cases.MarkCorrection(ctx, in.Number, in.Body.CorrectionRequest, in.Body.Mark)
+		preview.Marks, err = s.Corrections.MarkCorrection(ctx, in.Number, in.Body.CorrectionRequest, in.Body.Mark)
 	}
 	return rest.ReplyOf(preview, err)
 }
 
 func (s *Service) correctCase(
-	ctx context.Context, in *rest.CaseBody[cases.CorrectionRequest],
+	ctx context.Context, in *rest.CaseBody[corrections.CorrectionRequest],
 ) (*cases.ActionResult, error) {
-	return s.Cases.Correct(ctx, rest.CallOf(ctx), in.Number, in.Body)
+	return s.Corrections.Correct(ctx, rest.CallOf(ctx), in.Number, in.Body)
 }
 
 func (s *Service) withdrawCorrection(ctx context.Context, in *rest.CasePath) (*cases.ActionResult, error) {
-	return s.Cases.WithdrawCorrection(ctx, rest.CallOf(ctx), in.Number)
+	return s.Corrections.WithdrawCorrection(ctx, rest.CallOf(ctx), in.Number)
 }

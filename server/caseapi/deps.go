@@ -14,6 +14,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/cases/awaited"
+	"gongzhi/internal/cases/corrections"
 	"gongzhi/internal/clock"
 	"gongzhi/internal/payments/money"
 	"gongzhi/internal/personal"
@@ -29,6 +30,7 @@ import (
 type Deps struct {
 	Access      *access.Directory
 	Cases       *cases.Service
+	Corrections *corrections.Service
 	Auth        *auth.Service
 	Reader      Reader
 	Templates   Templates

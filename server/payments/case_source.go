@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/corrections"
 	"gongzhi/internal/payments"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
@@ -12,7 +13,10 @@ import (
 )
 
 // caseSource is the source of the payments that cases record.
-type caseSource struct{ cases *cases.Service }
+type caseSource struct {
+	cases       *cases.Service
+	corrections *corrections.Service
+}
 
 func (s caseSource) List(ctx context.Context, f payments.Filter) ([]payments.Row, error) {
 	return s.cases.ListPayments(ctx, f)
@@ -21,7 +25,7 @@ func (s caseSource) List(ctx context.Context, f payments.Filter) ([]payments.Row
 func (caseSource) Owns(id string) bool { return strings.HasPrefix(id, cases.PaymentIDPrefix) }
 
 func (s caseSource) Return(ctx context.Context, id string, r payments.Return) error {
-	result, err := s.cases.ReturnPayment(ctx, rest.CallOf(ctx), id, r)
+	result, err := s.corrections.ReturnPayment(ctx, rest.CallOf(ctx), id, r)
 	if err == nil && result.State == record.CommandPending {
 		return procedure.Conflictf("payment.pending", "退票已提交，系统尚在处理。请稍后刷新，无需重新登记。")
 	}

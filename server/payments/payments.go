@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/cases/awaited"
+	"gongzhi/internal/cases/corrections"
 	"gongzhi/internal/payments"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/slicex"
@@ -19,8 +20,9 @@ import (
 
 // Deps are what the handlers need.
 type Deps struct {
-	Access *access.Directory
-	Cases  *cases.Service
+	Access      *access.Directory
+	Cases       *cases.Service
+	Corrections *corrections.Service
 	// Sources are those of the features. That of the cases is added to them.
 	Sources []payments.Source
 }
@@ -30,7 +32,7 @@ type Service struct{ Deps }
 
 // New returns the service.
 func New(d Deps) *Service {
-	d.Sources = slices.Concat([]payments.Source{caseSource{d.Cases}}, d.Sources)
+	d.Sources = slices.Concat([]payments.Source{caseSource{d.Cases, d.Corrections}}, d.Sources)
 	return &Service{Deps: d}
 }
 
@@ -85,9 +87,9 @@ func (s *Service) returnPayment(ctx context.Context, in *rest.IDBody[payments.Re
 }
 
 func (s *Service) repeatPayment(ctx context.Context, in *rest.IDBody[payments.Repeat]) (*cases.ActionResult, error) {
-	return s.Cases.RepeatPayment(ctx, rest.CallOf(ctx), in.ID, in.Body)
+	return s.Corrections.RepeatPayment(ctx, rest.CallOf(ctx), in.ID, in.Body)
 }
 
 func (s *Service) waivePayment(ctx context.Context, in *rest.IDBody[payments.Waiver]) (*cases.ActionResult, error) {
-	return s.Cases.WaivePayment(ctx, rest.CallOf(ctx), in.ID, in.Body)
+	return s.Corrections.WaivePayment(ctx, rest.CallOf(ctx), in.ID, in.Body)
 }

@@ -15,6 +15,7 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/corrections"
 	"gongzhi/internal/cases/printing"
 	"gongzhi/internal/clock"
 	"gongzhi/internal/procedure"
@@ -154,7 +155,6 @@ func (w *World) assemble(config Config) {
 		Blobs:       app.Blobs,
 		Inbox:       currentWriter,
 		Engine:      &w.Engine,
-		Simulator:   foreseeing{},
 		Catalog:     catalog,
 		Intakes:     config.Intakes,
 		Groups:      config.Groups,
@@ -163,6 +163,8 @@ func (w *World) assemble(config Config) {
 		Clock:       running,
 		Logger:      log,
 	}
+	corrector := corrections.New(app.Cases, config.Reader, config.Reader, foreseeing{}, running, log)
+	app.Cases.Assessor = corrector
 	app.Access.Work = app.Cases
 	app.Auth = auth.New(auth.Deps{
 		Access:       app.Access,
@@ -194,6 +196,7 @@ func (w *World) assemble(config Config) {
 	app.CaseAPI = caseapi.New(caseapi.Deps{
 		Access:      app.Access,
 		Cases:       app.Cases,
+		Corrections: corrector,
 		Auth:        app.Auth,
 		Reader:      config.Reader,
 		Retention:   currentWriter,
@@ -273,7 +276,12 @@ func (w *World) assemble(config Config) {
 			Clock:      running,
 			Topics:     module.Topics(features),
 		}).Module(),
-		payments.New(payments.Deps{Access: app.Access, Cases: app.Cases, Sources: module.Payments(features)}).Module(),
+		payments.New(payments.Deps{
+			Access:      app.Access,
+			Cases:       app.Cases,
+			Corrections: corrector,
+			Sources:     module.Payments(features),
+		}).Module(),
 		feedback.New(feedback.Deps{Access: app.Access, Store: w.Store, Clock: running}).Module(),
 	}, features...)
 	app.Cases.DocumentKinds = module.Documents(modules)

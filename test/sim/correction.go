@@ -3,7 +3,7 @@ package sim
 import (
 	"slices"
 
-	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/corrections"
 	"gongzhi/internal/procedure"
 )
 
@@ -42,11 +42,11 @@ func (c *Case) correctText() {
 		return
 	}
 
-	var view cases.CorrectionsView
+	var view corrections.CorrectionsView
 	r.Into(&view)
 	schema, form := c.schema(), c.Form()
 
-	fields := slices.DeleteFunc(view.Fields, func(f cases.CorrectableField) bool {
+	fields := slices.DeleteFunc(view.Fields, func(f corrections.CorrectableField) bool {
 		text, _ := form[f.Field].(string)
 		return text == "" || schema.Properties[f.Field].MaxLength < freeTextLen
 	})
@@ -57,7 +57,7 @@ func (c *Case) correctText() {
 	field := Pick(w, fields)
 	was := form[field.Field].(string)
 	body := Object{"values": Object{field.Field: was + "（补）"}, "reason": "录入时漏了字。"}
-	var preview cases.CorrectionPreview
+	var preview corrections.CorrectionPreview
 	by.Post(path+"/preview", body).Into(&preview)
 	if preview.GoesBack || preview.Evidence != "" {
 		return

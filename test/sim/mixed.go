@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/corrections"
 	"gongzhi/internal/procedure"
 )
 
@@ -203,7 +203,7 @@ func (c *Case) propose(by *Actor, field string, values Object, next func()) bool
 		return false
 	}
 
-	var preview cases.CorrectionPreview
+	var preview corrections.CorrectionPreview
 	r.Into(&preview)
 	if preview.Evidence != "" {
 		body["files"] = []string{by.Attach()}

@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/corrections"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 )
@@ -137,7 +138,7 @@ func (c *Case) drawGain(form Object, mayChange func(field string) bool) Object {
 
 // listOwners returns, by field, the post that may correct it.
 func (c *Case) listOwners() map[string]*procedure.Holder {
-	var view cases.CorrectionsView
+	var view corrections.CorrectionsView
 	c.W.Auditor.Get("/cases/" + c.Number + "/corrections").Into(&view)
 	owners := map[string]*procedure.Holder{}
 	for _, f := range view.Fields {

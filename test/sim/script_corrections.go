@@ -4,12 +4,13 @@ import (
 	"slices"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/corrections"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/slicex"
 )
 
 // PreviewCorrection returns what would follow if by corrected some values.
-func PreviewCorrection(c *Case, by *Actor, values Object) (p cases.CorrectionPreview) {
+func PreviewCorrection(c *Case, by *Actor, values Object) (p corrections.CorrectionPreview) {
 	by.Post("/cases/"+c.Number+"/corrections/preview", Object{"values": values}).Into(&p)
 	return p
 }
@@ -27,7 +28,7 @@ func Correct(c *Case, by *Actor, values Object) *Response {
 }
 
 // CorrectAtOnce previews a correction, and sends it at once. It must be accepted. It returns the preview.
-func CorrectAtOnce(c *Case, by *Actor, values Object) (p cases.CorrectionPreview) {
+func CorrectAtOnce(c *Case, by *Actor, values Object) (p corrections.CorrectionPreview) {
 	path := "/cases/" + c.Number + "/corrections"
 	body := Object{"values": values, "reason": "录入时写错了。"}
 	by.Post(path+"/preview", body).Into(&p)
@@ -55,7 +56,7 @@ func ConfirmCorrection(c *Case) {
 }
 
 // ConfirmingRoles returns the roles of the posts that a preview names as confirmers.
-func ConfirmingRoles(p cases.CorrectionPreview) []procedure.Role {
+func ConfirmingRoles(p corrections.CorrectionPreview) []procedure.Role {
 	return slicex.Map(p.Confirmers, func(c procedure.Confirmer) procedure.Role { return c.Holder.Role })
 }
 
@@ -77,15 +78,15 @@ func CorrectAndConfirm(c *Case, values Object) {
 }
 
 // PendingCorrection returns the correction that waits for its confirmation, as a reader sees it, or nil.
-func PendingCorrection(c *Case, reader *Actor) *cases.CorrectionRecord {
-	var view cases.CorrectionsView
+func PendingCorrection(c *Case, reader *Actor) *corrections.CorrectionRecord {
+	var view corrections.CorrectionsView
 	reader.Get("/cases/" + c.Number + "/corrections").Into(&view)
 	return view.Pending
 }
 
 // CorrectOpinion has by send the right opinion for the last task of a stage.
 func CorrectOpinion(c *Case, by *Actor, stage, text string) *Response {
-	opinions := []cases.RightOpinion{{Task: LastTaskOf(c, stage).ID, Text: text}}
+	opinions := []corrections.RightOpinion{{Task: LastTaskOf(c, stage).ID, Text: text}}
 	r := by.Post("/cases/"+c.Number+"/corrections", Object{"opinions": opinions, "reason": "录入时写错了。"})
 	c.W.Observe()
 	return r

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/corrections"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/catalog"
 	"gongzhi/internal/record"
@@ -16,7 +17,7 @@ import (
 
 // madeCorrection is the correction of a slip, once it has taken effect.
 type madeCorrection struct {
-	preview    cases.CorrectionPreview
+	preview    corrections.CorrectionPreview
 	closed     bool // its case had ended before
 	askedAgain bool // somebody has been
 }
@@ -78,9 +79,9 @@ func (s *slipRun) chooseCorrector(substitutes []*Actor) *Client {
 	if task.ID == "" || task.Holder.IsSame(task.Post()) {
 		return typist
 	}
-	var view cases.CorrectionsView
+	var view corrections.CorrectionsView
 	typist.Get("/cases/" + s.number + "/corrections").Into(&view)
-	isRead := slices.ContainsFunc(view.Fields, func(f cases.CorrectableField) bool { return f.Field == s.fields[0] })
+	isRead := slices.ContainsFunc(view.Fields, func(f corrections.CorrectableField) bool { return f.Field == s.fields[0] })
 	if holders := s.WhoMayAnswer(task.Post()); !isRead && len(holders) > 0 {
 		return holders[0].Client
 	}
@@ -92,7 +93,7 @@ func (s *slipRun) chooseCorrector(substitutes []*Actor) *Client {
 // head for anybody else.
 func (s *slipRun) listSubstitutes(path string, body Object) []*Actor {
 	isRecused := func(c *Client) bool {
-		var preview cases.CorrectionPreview
+		var preview corrections.CorrectionPreview
 		c.Post(path+"/preview", body).Into(&preview)
 		return len(preview.Findings) > 0 && preview.Findings[0].Code == "task.recused"
 	}

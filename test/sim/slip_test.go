@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/apiclient"
-	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/corrections"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
@@ -81,7 +81,7 @@ func TestThePropertyNoticesAWrongRefusalQuestionOrOutcome(t *testing.T) {
 			s.checkFinal(final, "不能再更正。请申诉。", caseState{form: Object{"term": 1}})
 		},
 		"slip.alone": func(s *slipRun) {
-			s.made.preview.Notices = []cases.CorrectionNoticePreview{{}}
+			s.made.preview.Notices = []corrections.CorrectionNoticePreview{{}}
 			s.checkConfirmers(nil)
 		},
 		"slip.clerical": func(s *slipRun) {

@@ -9,6 +9,7 @@ import (
 	electionactivities "gongzhi/activities/elections"
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/corrections"
 	"gongzhi/internal/clock"
 	"gongzhi/internal/elections"
 	"gongzhi/internal/elections/complaints"
@@ -27,10 +28,11 @@ import (
 
 // Deps are the module's dependencies. All are required.
 type Deps struct {
-	Store  *stores.Store
-	Access *access.Directory
-	Cases  *cases.Service
-	Hooks  map[procedure.Kind]elections.Hooks
+	Store       *stores.Store
+	Access      *access.Directory
+	Cases       *cases.Service
+	Corrections *corrections.Service
+	Hooks       map[procedure.Kind]elections.Hooks
 	// Filed reads cases without checking a scope.
 	Filed   procedure.Cases
 	Proxies rest.Proxies

@@ -7,6 +7,7 @@ import (
 	electionactivities "gongzhi/activities/elections"
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/corrections"
 	"gongzhi/internal/elections"
 	"gongzhi/internal/procedure"
 )
@@ -43,7 +44,7 @@ func newOrderActivities(d Deps) *electionactivities.Orders {
 		ctx context.Context, key string, by procedure.Actor, number string, ballot int, reason string,
 	) error {
 		// After a refusal the order stays open: it keeps the result from being filed, or is carried out on paper.
-		_, err := d.Cases.ReopenBallot(ctx, cases.OrderedRecount{
+		_, err := d.Corrections.ReopenBallot(ctx, corrections.OrderedRecount{
 			Key:    key,
 			By:     by,
 			Case:   number,

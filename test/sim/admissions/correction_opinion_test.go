@@ -5,7 +5,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/corrections"
 	"gongzhi/internal/procedure"
 	"gongzhi/test/sim"
 )
@@ -48,18 +48,18 @@ func TestAWrongFileOfAnAnswerIsReplaced(t *testing.T) {
 		sim.SendAnswer(c, "funding", procedure.Paid, sim.Reply{Attach: true}).Must()
 
 		by, path := sim.AnswererOf(c, "funding"), "/cases/"+c.Number+"/corrections"
-		readVoucher := func() cases.CorrectableOpinion {
-			var view cases.CorrectionsView
+		readVoucher := func() corrections.CorrectableOpinion {
+			var view corrections.CorrectionsView
 			by.Get(path).Into(&view)
 			return view.Opinions[len(view.Opinions)-1]
 		}
 		voucher := readVoucher()
 		require.Equal(t, "拨付经费的附件", voucher.Title)
-		wrong := cases.RightOpinion{Task: voucher.Task, WrongFiles: []string{voucher.Files[0].ID}}
-		body := sim.Object{"opinions": []cases.RightOpinion{wrong}, "reason": "传错了。"}
+		wrong := corrections.RightOpinion{Task: voucher.Task, WrongFiles: []string{voucher.Files[0].ID}}
+		body := sim.Object{"opinions": []corrections.RightOpinion{wrong}, "reason": "传错了。"}
 		require.True(t, by.Post(path, body).Says("attachment.required"))
 		body["files"] = []string{by.Attach()}
-		var preview cases.CorrectionPreview
+		var preview corrections.CorrectionPreview
 		by.Post(path+"/preview", body).Must().Into(&preview)
 		require.Len(t, preview.Confirmers, 1)
 		require.Equal(t, "更正将替换办理时上传的必备附件", preview.Confirmers[0].Why)

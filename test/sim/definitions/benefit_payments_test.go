@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/corrections"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/slicex"
 	"gongzhi/server/definitions"
@@ -357,7 +357,7 @@ func TestAnArrearNamesItsMonthAndWhatBecameOfThePayment(t *testing.T) {
 		w.Advance(day.AddDays(2).Start())
 		payMonth(t, c, payer, 1600_00)
 
-		redated := []cases.RightOpinion{{Task: sim.LastTaskOf(c, "monthly_pay").ID, Day: day.String()}}
+		redated := []corrections.RightOpinion{{Task: sim.LastTaskOf(c, "monthly_pay").ID, Day: day.String()}}
 		payer.Post("/cases/"+c.Number+"/corrections", sim.Object{"opinions": redated, "reason": "日期有误"}).Must()
 		w.Observe()
 		if c.Case.Correction != nil {

@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/corrections"
 	"gongzhi/internal/procedure"
 	"gongzhi/test/sim"
 )
@@ -43,12 +43,12 @@ func TestThePostThatCorrectsForAResidentReadsThePrivateFieldThere(t *testing.T) 
 		sim.AgreeAt(c, "verify", "review")
 		page, right := "/cases/"+c.Number, sim.Object{"account": "示例银行乙"}
 
-		var view cases.CorrectionsView
+		var view corrections.CorrectionsView
 		director.Get(page + "/corrections").Into(&view)
 		require.NotNil(t, view.Filing)
 		require.Contains(t, string(view.Filing.Form), "示例银行甲")
 		require.Contains(t, view.Fields,
-			cases.CorrectableField{Field: "account", Title: "收款账号", Step: "发起", Allowed: true})
+			corrections.CorrectableField{Field: "account", Title: "收款账号", Step: "发起", Allowed: true})
 		require.NotContains(t, string(director.Get(page).Must().Body), "示例银行甲")
 		require.NotContains(t, string(office.Get(page+"/corrections").Must().Body), "示例银行甲")
 		require.True(t, sim.Correct(c, office, right).Says("correction.not_yours"))

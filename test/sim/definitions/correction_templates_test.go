@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/corrections"
 	"gongzhi/internal/cases/documents"
 	"gongzhi/internal/procedure"
 	"gongzhi/rules/identity"
@@ -71,7 +71,7 @@ func TestEveryPostThatHasLeftAFieldEmptyMayFillItIn(t *testing.T) {
 			Form: sim.Object{"matter": "修屋顶", "place": "东区 3 号楼"},
 		}).Must()
 		sim.AgreeAt(c, "vet")
-		var view cases.CorrectionsView
+		var view corrections.CorrectionsView
 		office.Get("/cases/" + c.Number + "/corrections").Into(&view)
 		allowed := map[string]bool{}
 		for _, f := range view.Fields {

@@ -10,7 +10,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
-	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/corrections"
 	"gongzhi/internal/payments"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/reports/indicators"
@@ -108,7 +108,7 @@ func TestAReturnedPaymentIsDueUntilItIsMadeAgain(t *testing.T) {
 		require.True(t, payer.Post("/payments/"+paid.ID+"/return", early).Says("payment.day"))
 
 		w.Advance(w.Now().AddDate(0, 0, 3))
-		later := []cases.RightOpinion{{Task: sim.LastTaskOf(c, "pay").ID, Day: w.Today().String()}}
+		later := []corrections.RightOpinion{{Task: sim.LastTaskOf(c, "pay").ID, Day: w.Today().String()}}
 		redated := payer.Post("/cases/"+c.Number+"/corrections", sim.Object{"opinions": later, "reason": "重付"})
 		require.True(t, redated.Mentions("不能晚于"))
 
@@ -295,7 +295,7 @@ func TestAPaymentThatIsRedatedToAnEarlierAccountIsListed(t *testing.T) {
 		sim.SendAnswer(c, "pay", procedure.Paid, sim.Reply{By: payer}).Must()
 		require.Empty(t, sim.PaymentWarnings(c))
 
-		earlier := []cases.RightOpinion{{Task: sim.LastTaskOf(c, "pay").ID, Day: before.String()}}
+		earlier := []corrections.RightOpinion{{Task: sim.LastTaskOf(c, "pay").ID, Day: before.String()}}
 		payer.Post("/cases/"+c.Number+"/corrections", sim.Object{"opinions": earlier, "reason": "日期有误"}).Must()
 		w.Observe()
 		if c.Case.Correction != nil {

@@ -8,8 +8,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/cases"
 	"gongzhi/internal/cases/awaited"
+	"gongzhi/internal/cases/corrections"
 	"gongzhi/internal/payments"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
@@ -168,7 +168,7 @@ func TestStandard_APaymentThatIsEnteredLateHasItsArrear(t *testing.T) {
 		a.apply(120_00, from)
 		require.Equal(t, []int64{20_00}, a.arrears())
 
-		redated := []cases.RightOpinion{{Task: sim.LastTaskOf(c, "first_pay").ID, Day: before}}
+		redated := []corrections.RightOpinion{{Task: sim.LastTaskOf(c, "first_pay").ID, Day: before}}
 		a.bureau.Post("/cases/"+c.Number+"/corrections", sim.Object{"opinions": redated, "reason": "日期有误"}).Must()
 		w.Observe()
 		if c.Case.Correction != nil {

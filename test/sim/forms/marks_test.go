@@ -20,6 +20,7 @@ import (
 
 	"gongzhi/internal/apiclient"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/corrections"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/catalog"
 	"gongzhi/internal/procedure/jsontree"
@@ -293,7 +294,7 @@ func (a *markAudit) compareCorrections() {
 
 	var detail cases.CaseDetail
 	var stored sim.Object
-	var view cases.CorrectionsView
+	var view corrections.CorrectionsView
 	page.Into(&detail)
 	require.NoError(a.t, json.Unmarshal(detail.Filing.Form, &stored))
 	by.Get(path + "/corrections").Into(&view)

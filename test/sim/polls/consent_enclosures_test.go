@@ -10,6 +10,7 @@ import (
 
 	"gongzhi/internal/cases"
 	"gongzhi/internal/cases/awaited"
+	"gongzhi/internal/cases/corrections"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/platform/urlpath"
 	"gongzhi/internal/polls/consent"
@@ -158,7 +159,7 @@ func TestAFileThatIsCorrectedAsWrongIsNoLongerPublic(t *testing.T) {
 		require.Equal(t, http.StatusOK, download())
 		require.Contains(t, string(w.Stranger("neighbour").Get("//gs/"+p.Number).Body), "已支付40万元")
 
-		var correctable cases.CorrectionsView
+		var correctable corrections.CorrectionsView
 		organiser.Get("/cases/" + p.Number + "/corrections").Must().Into(&correctable)
 		for _, o := range correctable.Opinions {
 			require.Equal(t, o.Task == task, o.Public, o.Title)

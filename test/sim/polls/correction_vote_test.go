@@ -8,7 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/corrections"
 	"gongzhi/internal/platform/urlpath"
 	"gongzhi/internal/procedure"
 	"gongzhi/test/sim"
@@ -97,13 +97,13 @@ func TestTheBudgetOfAVoteIsCorrectedBeforeItsNotice(t *testing.T) {
 		require.Empty(t, sim.NoticeTexts(p.Case, procedure.NoticeOfCorrection))
 		require.True(t, sim.Correct(p.Case, p.organiser(), sim.Object{"question": "是否同意？"}).Says("correction.final"))
 
-		var view cases.CorrectionsView
+		var view corrections.CorrectionsView
 		path := "/cases/" + p.Number + "/corrections"
 		p.organiser().Get(path).Into(&view)
 		plan := view.Opinions[len(view.Opinions)-1]
-		wrong := cases.RightOpinion{Task: plan.Task, WrongFiles: []string{plan.Files[0].ID}}
+		wrong := corrections.RightOpinion{Task: plan.Task, WrongFiles: []string{plan.Files[0].ID}}
 		body := sim.Object{
-			"opinions": []cases.RightOpinion{wrong},
+			"opinions": []corrections.RightOpinion{wrong},
 			"reason":   "传错了。",
 			"files":    []string{p.organiser().Attach()},
 		}

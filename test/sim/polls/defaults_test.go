@@ -9,7 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/corrections"
 	"gongzhi/internal/polls/consent"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/voting"
@@ -193,7 +193,7 @@ func TestASettingThatTheStoredFormOmitsIsSwitchedOff(t *testing.T) {
 
 		sim.CorrectAndConfirm(p.Case, sim.Object{"hidden": false})
 		require.False(t, p.poll().Hidden)
-		var view cases.CorrectionsView
+		var view corrections.CorrectionsView
 		p.organiser().Get("/cases/" + p.Number + "/corrections").Must().Into(&view)
 		change := procedure.ChangedValue{Field: "hidden", Title: "截止前不公开各选项的票数", Was: "是", Now: "否"}
 		require.Equal(t, []procedure.ChangedValue{change}, view.Made[0].Changes)

@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/corrections"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/sampleform"
 	"gongzhi/internal/slicex"
@@ -146,7 +147,7 @@ func (s *ScriptedTender) correctMissedDays(t *testing.T, isResultDayKnown bool) 
 	s.Clerk().Post("/tasks/"+s.Task(s.C, "signed").ID+"/check", check).Must()
 
 	correct := func(by *sim.Actor, stage string, day calendar.Date) {
-		opinions := []cases.RightOpinion{{Task: sim.LastTaskOf(s.C, stage).ID, Day: day.String()}}
+		opinions := []corrections.RightOpinion{{Task: sim.LastTaskOf(s.C, stage).ID, Day: day.String()}}
 		by.Post("/cases/"+s.C.Number+"/corrections", sim.Object{"opinions": opinions, "reason": "漏填日期。"}).Must()
 		s.W.Observe()
 		sim.ConfirmCorrection(s.C)

@@ -11,7 +11,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/app/demo"
-	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/corrections"
 	"gongzhi/internal/cases/documents"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/procedure"
@@ -95,7 +95,7 @@ func correctAnything(t *testing.T, w *systemtest.Town, c record.Case) {
 			}
 
 			confirm(t, w, c.Number, procedure.Agree)
-			var view cases.CorrectionsView
+			var view corrections.CorrectionsView
 			w.As(t, user).Get(t, path, &view)
 			require.Nil(t, view.Pending)
 			require.NotEmpty(t, view.Made)
@@ -108,12 +108,12 @@ func correctAnything(t *testing.T, w *systemtest.Town, c record.Case) {
 
 // listCorrections returns a request for each text, number and opinion of a case that a user is offered to correct.
 func listCorrections(t *testing.T, w *systemtest.Town, user, number string) (requests []fields) {
-	var view cases.CorrectionsView
+	var view corrections.CorrectionsView
 	var detail struct{ Filing struct{ Form fields } }
 	w.As(t, user).Get(t, "/cases/"+number+"/corrections", &view)
 	w.As(t, user).Get(t, "/cases/"+number, &detail)
 
-	for _, f := range slices.DeleteFunc(view.Fields, func(f cases.CorrectableField) bool { return !f.Allowed }) {
+	for _, f := range slices.DeleteFunc(view.Fields, func(f corrections.CorrectableField) bool { return !f.Allowed }) {
 		switch value := detail.Filing.Form[f.Field].(type) {
 		case string:
 			requests = append(requests, fields{"values": fields{f.Field: otherText(value)}})

@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/corrections"
 	"gongzhi/internal/procedure"
 	"gongzhi/test/sim"
 	"gongzhi/test/sim/elections"
@@ -36,7 +36,7 @@ func TestANoticePostedInTimeAndTypedLateKeepsTheElectionDay(t *testing.T) {
 		require.Empty(t, e.NoticeTexts("投票时间"), "nothing is published before the confirmation")
 		require.Equal(t, procedure.StreetOffice, e.OpenTask(procedure.ConfirmationStage).Holder.Role)
 		e.Refused(tryOn(e, "2026-11-16", "final", "submit", pollingPlaces), "correction.holds", "待上级确认")
-		var waiting cases.CorrectionsView
+		var waiting corrections.CorrectionsView
 		e.Street.Get("/cases/" + e.Number + "/corrections").Into(&waiting)
 		require.Contains(t, waiting.Pending.Reason, "经办人外出")
 		require.Contains(t, waiting.Pending.Changes[0].Now, "16")

@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/corrections"
 	"gongzhi/internal/procedure"
 	"gongzhi/test/sim"
 	"gongzhi/test/sim/elections"
@@ -23,7 +23,7 @@ func TestAPublishedOpinionIsCorrectedByItsPostAlone(t *testing.T) {
 		require.False(t, sim.CorrectOpinion(e.Case, e.Street, "audit", strings.Repeat("长", 20_001)).OK())
 
 		sim.CorrectOpinion(e.Case, e.Street, "audit", "结余 53 万元。").Must()
-		var view cases.CorrectionsView
+		var view corrections.CorrectionsView
 		e.Street.Get("/cases/" + e.Number + "/corrections").Into(&view)
 		change := procedure.ChangedValue{
 			Field: sim.LastTaskOf(e.Case, "audit").ID,

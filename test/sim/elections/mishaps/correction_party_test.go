@@ -5,7 +5,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/corrections"
 	"gongzhi/internal/procedure"
 	"gongzhi/test/sim"
 	"gongzhi/test/sim/elections"
@@ -151,7 +151,7 @@ func TestACorrectionCanBeRefusedWithdrawnOrReconsidered(t *testing.T) {
 		sim.Correct(p.Case, p.Secretary, sim.Object{"seats": 5}).Must()
 		sim.SendAnswer(p.Case, procedure.ConfirmationStage, procedure.Reconsider, sim.Reply{}).Must()
 		require.Equal(t, []string{"reply"}, sim.OpenStageNames(p.Case))
-		var view cases.CorrectionsView
+		var view corrections.CorrectionsView
 		p.Street.Get("/cases/" + p.Number + "/corrections").Into(&view)
 		require.Len(t, view.Made, 1)
 		require.Equal(t, []procedure.ChangedValue{

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/corrections"
 	"gongzhi/internal/platform/urlpath"
 	"gongzhi/internal/procedure"
 	"gongzhi/test/sim"
@@ -271,7 +272,7 @@ func TestTheSubstituteOfARecusedPostCorrectsItsValuesButNotItsOpinion(t *testing
 		substitute := e.Street // no task has moved to it yet
 		signed := e.Tasks[slices.IndexFunc(e.Tasks, func(t cases.TaskView) bool { return t.Stage == "nomination" })]
 		rewritten := sim.Object{
-			"opinions": []cases.RightOpinion{{Task: signed.ID, Text: "另写的意见。"}},
+			"opinions": []corrections.RightOpinion{{Task: signed.ID, Text: "另写的意见。"}},
 			"reason":   "录入时写错了。",
 		}
 		e.Refused(substitute.Post("/cases/"+e.Number+"/corrections", rewritten), "correction.not_yours", "意见")

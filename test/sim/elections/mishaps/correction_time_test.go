@@ -5,7 +5,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/corrections"
 	"gongzhi/internal/procedure"
 	"gongzhi/test/sim"
 	"gongzhi/test/sim/elections"
@@ -44,7 +44,7 @@ func TestAMistypedEarlierDayIsCorrectedUnderTheSameRule(t *testing.T) {
 		answered := sim.FindAnswered(t, p.Case, "recommend")
 		require.True(t, answered.HappenedOn == first && !answered.Late)
 		require.False(t, sim.OpenTask(p.Case, "vetting").Due.After(nextDue))
-		var view cases.CorrectionsView
+		var view corrections.CorrectionsView
 		by.Get(path).Into(&view)
 		require.Contains(t, view.Made[0].Changes[0].Title, "办理日期")
 	})

@@ -393,7 +393,7 @@ func TestEverySettingIsInTheHandbook(t *testing.T) {
 // TestEveryFunctionOfAnIntakeIsDescribed keeps complete the comments to which the guide refers.
 func TestEveryFunctionOfAnIntakeIsDescribed(t *testing.T) {
 	t.Parallel()
-	const file = "internal/procedure/intake.go"
+	const file = "internal/procedure/hook/intake.go"
 	source, err := os.ReadFile("../" + file)
 	require.NoError(t, err)
 	described := 0

@@ -6,7 +6,7 @@ interface NextStep {
 
 /**
  * Returns a case whose awaited event is worded as awaited. 公示届满 alone would say that the display has ended.
- * The regular expression repeats `procedure.WaitSubject`, so change both together.
+ * The regular expression repeats `wording.WaitSubject`, so change both together.
  */
 export function withWaitWords<T extends NextStep>(c: T): T {
   if (!c.next_title || c.next_title !== c.next_who) {

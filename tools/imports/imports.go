@@ -14,8 +14,8 @@ import (
 	"gongzhi/tools/module"
 )
 
-// Analyzer reports imports that Table does not allow, and packages that Table does not know.
-// Test files follow only the rules of refuseCostly: a test may join what the product keeps apart.
+// Analyzer reports imports that Table does not allow, packages that Table does not know, and activities and routes
+// outside their folders. Test files follow only refuseCostly and refuseFamily: a test may join layers.
 var Analyzer = &analysis.Analyzer{
 	Name: "imports",
 	Doc:  "reports imports that the dependency rules forbid (tools/imports/table.go)",
@@ -40,50 +40,68 @@ func run(pass *analysis.Pass) (any, error) {
 			if err != nil {
 				return nil, err
 			}
-			reason := refuseCostly(folder, imported)
-			if !module.IsTest(pass.Fset, file) {
-				reason = cmp.Or(refuse(folder, imported), reason)
-			}
-			if reason != "" {
+			if reason := judge(folder, imported, module.IsTest(pass.Fset, file)); reason != "" {
 				pass.Reportf(spec.Pos(), "%s must not import %s: %s", folder, imported, reason)
 			}
 		}
 	}
 
+	for _, file := range files {
+		reportMisplaced(pass, folder, file)
+	}
+
 	return nil, nil
 }
 
-// kindOf is the kind of procedure that a path belongs to, or nothing.
-func kindOf(imported string) string {
+// judge returns why a file of a folder may not import a package, or "" if it may.
+func judge(folder, imported string, isTest bool) string {
+	switch {
+	case !isTest:
+		return cmp.Or(refuseFamily(folder, imported), refuse(folder, imported), refuseCostly(folder, imported))
+	case slices.Contains(familyTesters, folder):
+		return refuseCostly(folder, imported)
+	}
+	return cmp.Or(refuseCostly(folder, imported), refuseFamily(folder, imported))
+}
+
+// familyOf returns the name of the family that a folder belongs to, or "".
+func familyOf(folder string) string {
+	for _, parent := range familyParents {
+		for _, family := range families {
+			if module.Within(folder, parent+"/"+family) {
+				return family
+			}
+		}
+	}
+	return ""
+}
+
+// isComposer reports whether a folder may put families together.
+func isComposer(folder string) bool {
+	if familyOf(folder) != "" || module.Within(folder, "internal/app/installation") {
+		return false
+	}
+	return folder == "workflows" ||
+		slices.ContainsFunc(composers, func(composer string) bool { return module.Within(folder, composer) })
+}
+
+// refuseFamily returns why an import would tie a folder to a family that is not its own, or "".
+func refuseFamily(folder, imported string) string {
 	target, ours := module.Cut(imported)
-	kind, below := strings.CutPrefix(target, "procedure/")
-	isShared := slices.Contains([]string{"catalog", "flow", "blocks", "graph", "slicex"}, kind)
-	if !ours || !below || isShared {
+	if !ours || isComposer(folder) {
 		return ""
 	}
-	kind, _, _ = strings.Cut(kind, "/")
-	return kind
-}
 
-// knows reports whether a folder may import a procedure kind. A procedure is one folder and one workflow: any other
-// importer would have to change for each new procedure.
-func knows(folder, kind string) bool {
-	if kinds, isFamily := families[folder]; isFamily {
-		return slices.Contains(kinds, kind)
+	from, to := familyOf(folder), familyOf(target)
+	switch {
+	case isComposer(target) && !module.Within(target, "test"):
+		return "it puts families together, so each edit of one would reach this folder"
+	case to == "" || to == from:
+		return ""
+	case from == "":
+		return "the core imports no family"
 	}
-	return slices.ContainsFunc(append(knowers, "procedure/"+kind), func(k string) bool {
-		return module.Within(folder, k)
-	})
-}
-
-// usesPort reports whether a path is one of the ports, and the folder a procedure, the feature that the port serves, or
-// one of portUsers.
-func usesPort(folder, imported string) bool {
-	target, _ := module.Cut(imported)
-	feature, isPort := ports[target]
-	return isPort &&
-		(module.Within(folder, feature) || strings.HasPrefix(folder, "procedure/") ||
-			slices.Contains(portUsers, folder))
+	return "no family imports another"
 }
 
 // findLayer returns the layer of the nearest pattern at or above a folder. Of two that match one
@@ -105,26 +123,6 @@ func findLayer(folder string) (found Layer, known bool) {
 	return found, false
 }
 
-// featureOf returns the name of the feature that a folder belongs to, or "".
-func featureOf(folder string) string {
-	below, isFeature := strings.CutPrefix(folder, "features/")
-	if !isFeature {
-		return ""
-	}
-	name, _, _ := strings.Cut(below, "/")
-	return name
-}
-
-// isUpward reports whether target lies in a top folder that stands before folder's in Order. A test
-// fixture may import any.
-func isUpward(folder, target string) bool {
-	rank := func(folder string) int {
-		top, _, _ := strings.Cut(folder, "/")
-		return slices.Index(Order, top)
-	}
-	return !strings.HasSuffix(folder, "test") && 0 <= rank(target) && rank(target) < rank(folder)
-}
-
 // refuse returns why a folder may not import a package, or "" if it may.
 func refuse(folder, imported string) string {
 	layer, _ := findLayer(folder)
@@ -138,21 +136,14 @@ func refuse(folder, imported string) string {
 	if !ours {
 		return ""
 	}
-	if from, to := featureOf(folder), featureOf(target); from != "" && to != "" && from != to {
-		return "no feature imports another"
-	}
-	if kind := kindOf(imported); kind != "" && !knows(folder, kind) && !usesPort(folder, imported) {
-		return "only the catalogue, the workflow of the kind and the demonstration know a kind of procedure"
-	}
-	if isUpward(folder, target) {
-		return "imports among the top folders run only in this order: " + strings.Join(Order, ", ")
-	}
 
 	other, _ := findLayer(target)
 	switch {
-	case slices.Contains(layer.Uses, other.Name), slices.Contains(layer.Uses, "*"):
+	case slices.Contains(layer.Uses, other.Name), other.Name == layer.Name && module.Within(target, folder):
 		return ""
-	case other.Name == layer.Name && module.Within(target, folder):
+	case slices.Contains(kinds, other.Name):
+		return "only the catalogue, the workflow of the kind and the demonstration know a kind of procedure"
+	case slices.Contains(layer.Uses, "*"):
 		return ""
 	case len(layer.Uses) == 0:
 		return fmt.Sprintf("the layer %q imports nothing of ours", layer.Name)

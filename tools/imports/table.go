@@ -1,9 +1,6 @@
 package imports
 
-import (
-	"maps"
-	"slices"
-)
+import "slices"
 
 // Layer is a set of folders that follow one rule. Its packages may import the standard library, foreign modules, what
 // lies below their own folder in the same layer, and the layers in Uses.
@@ -12,17 +9,16 @@ type Layer struct {
 	// patterns of path.Match, relative to the module root; each covers the folders below it that no
 	// other pattern matches
 	Folders []string
-	Uses    []string // names of layers; "*" is all of them
+	Uses    []string // names of layers; "*" is all of them but those in kinds
 	Never   []string // import paths that may not be imported, with everything below them
 }
 
 const (
-	temporal    = "go.temporal.io"
-	server      = "go.temporal.io/server"
-	gin         = "github.com/gin-gonic/gin"
-	gorm        = "gorm.io"
-	catalog     = "gongzhi/procedure/catalog"
-	sampleForms = "gongzhi/internal/sampleform" // like the catalogue, it imports the procedures
+	temporal = "go.temporal.io"
+	server   = "go.temporal.io/server"
+	gin      = "github.com/gin-gonic/gin"
+	gorm     = "gorm.io"
+	database = "gongzhi/internal/store/db"
 )
 
 var (
@@ -36,22 +32,43 @@ var (
 	exceptGin  = []string{temporal, gorm}
 	exceptGORM = []string{temporal, gin}
 
-	// pure are the layers without effects, and featureDomain those of the features.
-	pure          = []string{"primitives", "law", "domain"}
-	featureDomain = []string{"tallies", "feature domain"}
+	// law are the layers that a procedure builds on, and pure all those of the core that have no effects.
+	law  = []string{"calendar", "rules", "procedure"}
+	pure = with(law, "primitives", "domain")
 	// base is what every layer with effects builds on, and handling what handlers do.
 	base     = with(pure, "platform")
 	handling = with(base, "services", "adapters", "HTTP")
+
+	// familyDomain are the layers of a family that have no effects, apart from its procedures.
+	familyDomain = []string{"hooks", "tallies", "family domain"}
+	// kinds are the layers of the built-in procedures. A procedure is one folder and one workflow: any other importer
+	// would have to change for each new procedure.
+	kinds = []string{"kind", "election kinds", "programme", "purchase kinds"}
 )
 
-// Order lists the top folders from the top down. None imports one that stands before it, test fixtures apart.
-var Order = []string{
-	"cmd", "app", "worker", "workflows", "features", "server", "examples", "store", "activities", "internal",
-	"procedure", "rules", "calendar",
+// families are the names of the folders, below each of familyParents, that make up a family of procedures.
+var (
+	families      = []string{"admissions", "elections", "polls", "purchases"}
+	familyParents = []string{"activities", "internal", "internal/app", "server", "workflows"}
+)
+
+// composers are the folders, with those below them, that put families together. The folder workflows, which lists the
+// workflows, does so too. Any other folder imports no family but its own.
+var composers = []string{
+	"cmd", "internal/app", "internal/procedure/catalog", "internal/sampleform", "server/servertest/votetest", "test",
+	"worker",
 }
 
-// Table has the finer rules. It lists the layers from the bottom up. A package that none covers fails the check, so
-// that nobody adds a folder without deciding where it stands. Whatever their layers, no feature imports another.
+// familyTesters are the packages of the core whose tests use built-in procedures, and so run again after an edit of
+// a family. Prefer a procedure of the test's own to a longer list.
+var familyTesters = []string{
+	"internal/cases", "internal/cases/awaited", "internal/notify", "internal/payments/money", "internal/procedure",
+	"internal/store", "server", "server/admin", "server/caseapi", "server/casetests", "server/opsapi",
+	"server/reporting",
+}
+
+// Table lists the layers from the bottom up. A package that none covers fails the check, so that nobody adds a folder
+// without deciding where it stands.
 //
 //	write   console -> API area -> services -> engine -> workflow; the sender stores the events that it returns
 //	timer   workflow -> activity -> store
@@ -78,16 +95,22 @@ var Table = []Layer{
 		Uses:    []string{"primitives", "platform"},
 		Never:   frameworks,
 	},
-	{Name: "law", Folders: []string{"calendar", "rules", "procedure"}, Uses: []string{"law"}, Never: impure},
+	{Name: "calendar", Folders: []string{"calendar"}, Never: impure},
+	{Name: "rules", Folders: []string{"rules"}, Uses: []string{"calendar", "rules"}, Never: impure},
+	{Name: "procedure", Folders: []string{"internal/procedure", "internal/slicex"}, Uses: law, Never: impure},
 	{
 		Name: "domain",
 		Folders: []string{
-			"internal/domain", "internal/record", "internal/clock", "internal/notify", "internal/sampleform",
-			"internal/required", "examples",
+			"internal/cases/archive", "internal/cases/awaited", "internal/cases/casepath", "internal/cases/closedcase",
+			"internal/cases/damage", "internal/cases/formtable", "internal/cases/resultcheck", "internal/clock",
+			"internal/document", "internal/lists", "internal/notify", "internal/payments", "internal/personal",
+			"internal/record", "internal/reports", "internal/required", "internal/roll", "internal/siteinfo",
+			"internal/spreadsheet", "internal/staff", "internal/training",
 		},
 		Uses:  pure,
 		Never: impure,
 	},
+	{Name: "examples", Folders: []string{"examples"}, Uses: pure, Never: impure},
 
 	// The services are called by handlers, activities and commands, so they know no HTTP.
 	{
@@ -107,25 +130,78 @@ var Table = []Layer{
 		Never: frameworks,
 	},
 
-	// Only these two layers and the features' stores use GORM.
+	// Only these two layers and the families' stores use GORM.
 	{
 		Name: "database",
 		Folders: []string{
-			"store/db",
-			"store/dump",
-			"store/jsonlike",
-			"store/pooler",
-			"store/rolls",
-			"store/visibility",
+			"internal/store/db", "internal/store/dump", "internal/store/jsonlike", "internal/store/pooler",
+			"internal/store/rolls", "internal/store/visibility",
 		},
 		Uses:  with(base, "database"),
 		Never: exceptGORM,
 	},
 	{
 		Name:    "store",
-		Folders: []string{"store"},
+		Folders: []string{"internal/store"},
 		Uses:    with(base, "adapters", "database", "store"),
-		Never:   with(exceptGORM, catalog),
+		Never:   exceptGORM,
+	},
+
+	// A family's procedures and the rest of it exchange data through the hooks and reads in its root package.
+	{Name: "hooks", Folders: ofFamilies("internal/", ""), Uses: law, Never: impure},
+	{
+		Name: "kind",
+		Folders: []string{
+			"internal/admissions/admission", "internal/admissions/refusal", "internal/admissions/revision",
+			"internal/elections/party", "internal/polls/consent", "internal/polls/convention",
+		},
+		Uses:  with(law, "hooks"),
+		Never: impure,
+	},
+	{
+		Name: "election kinds",
+		Folders: []string{
+			"internal/elections/byelection", "internal/elections/committee", "internal/elections/departure",
+			"internal/elections/election", "internal/elections/recall", "internal/elections/ruling",
+		},
+		Uses:  with(law, "hooks", "election kinds"),
+		Never: impure,
+	},
+	// A programme of renewal opens the elections of both committees of a community.
+	{
+		Name:    "programme",
+		Folders: []string{"internal/elections/programme"},
+		Uses:    with(law, "hooks", "kind", "election kinds"),
+		Never:   impure,
+	},
+	{
+		Name: "purchase kinds",
+		Folders: []string{
+			"internal/purchases/grant", "internal/purchases/planning", "internal/purchases/purchase",
+			"internal/purchases/remedy", "internal/purchases/small",
+		},
+		Uses:  with(law, "hooks", "purchase kinds"),
+		Never: impure,
+	},
+	{
+		Name:    "catalogue",
+		Folders: []string{"internal/procedure/catalog", "internal/sampleform"},
+		Uses:    slices.Concat(with(pure, "hooks"), kinds),
+		Never:   impure,
+	},
+	// Who may vote, and how many voted for whom, are kept apart.
+	{
+		Name:    "tallies",
+		Folders: []string{"internal/elections/electorate", "internal/elections/count"},
+		Uses:    with(pure, "hooks"),
+		Never:   impure,
+	},
+	{Name: "family domain", Folders: ofFamilies("internal/", "/*"), Uses: with(pure, familyDomain...), Never: impure},
+	{
+		Name:    "family store",
+		Folders: ofFamilies("internal/", "/store"),
+		Uses:    slices.Concat(with(base, "adapters", "database", "store"), familyDomain),
+		Never:   exceptGORM,
 	},
 
 	// Handlers reach neither the database nor the engine. No area imports another, and the router is given the
@@ -139,80 +215,39 @@ var Table = []Layer{
 	{Name: "API area", Folders: []string{"server/*"}, Uses: handling, Never: frameworks},
 	{Name: "router", Folders: []string{"server"}, Uses: handling, Never: exceptGin},
 	{
-		Name:    "API fixture",
-		Folders: []string{"server/servertest"},
-		Uses:    with(handling, "store", "API area", "router", "API fixture", "tests"),
-		Never:   with(exceptGin, catalog, sampleForms, "gongzhi/procedure/purchase", "gongzhi/procedure/election"),
-	},
-
-	// Who may vote, and how many voted for whom, are kept apart.
-	{
-		Name:    "tallies",
-		Folders: []string{"features/elections/electorate", "features/elections/count"},
-		Uses:    pure,
-		Never:   impure,
-	},
-	{Name: "feature domain", Folders: []string{"features/*/*"}, Uses: with(pure, featureDomain...), Never: impure},
-	{
-		Name:    "feature store",
-		Folders: []string{"features/*/store"},
-		Uses:    slices.Concat(with(base, "adapters", "database", "store"), featureDomain),
-		Never:   exceptGORM,
-	},
-	{
-		Name:    "feature API",
-		Folders: []string{"features/*/api"},
-		Uses:    with(handling, featureDomain...),
+		Name:    "family API",
+		Folders: ofFamilies("server/", ""),
+		Uses:    slices.Concat(with(handling, "family API"), familyDomain),
 		Never:   exceptGin,
 	},
-	{
-		Name:    "feature",
-		Folders: []string{"features/*"},
-		Uses:    slices.Concat(with(handling, "store", "feature store", "feature API"), featureDomain),
-		Never:   frameworks,
-	},
-	{
-		Name:    "feature fixture",
-		Folders: []string{"features/*/*test"},
-		Uses: slices.Concat(with(handling, "store", "API fixture", "feature store", "feature API", "feature"),
-			featureDomain),
-		Never: frameworks,
-	},
 
-	// Workflows and forecasts name the features' activities, which lie in their domain packages. The runtime, the
-	// interpreter and the gates import no family of procedures, and no family imports another.
 	{Name: "engine", Folders: []string{"internal/engine", "internal/telemetry/temporal"}, Uses: base, Never: exceptSDK},
 	{Name: "activities", Folders: []string{"activities"}, Uses: base, Never: exceptSDK},
 	{
+		Name:    "family activities",
+		Folders: ofFamilies("activities/", ""),
+		Uses:    with(pure, familyDomain...),
+		Never:   impure,
+	},
+	{
 		Name:    "runtime",
 		Folders: []string{"workflows/*"},
-		Uses:    slices.Concat(with(pure, "activities", "runtime"), featureDomain),
+		Uses:    with(pure, "activities", "runtime"),
 		Never:   with(exceptSDK, effects...),
 	},
 	{
-		Name:    "family",
-		Folders: slices.Collect(maps.Keys(families)),
-		Uses:    slices.Concat(with(pure, "activities", "runtime"), featureDomain),
+		Name:    "family workflows",
+		Folders: ofFamilies("workflows/", ""),
+		Uses:    slices.Concat(with(pure, "activities", "family activities", "runtime"), familyDomain, kinds),
 		Never:   with(exceptSDK, effects...),
 	},
 	{
 		Name:    "workflows",
 		Folders: []string{"workflows"},
-		Uses:    with(pure, "runtime", "family"),
+		Uses:    with(pure, "catalogue", "runtime", "family workflows"),
 		Never:   with(exceptSDK, effects...),
 	},
-	{
-		Name:    "workflow fixture",
-		Folders: []string{"workflows/workflowtest"},
-		Never:   with(exceptSDK, catalog, sampleForms),
-		Uses:    with(base, "activities", "runtime", "forecast", "store", "embedded engine"),
-	},
-	{
-		Name:    "forecast",
-		Folders: []string{"workflows/forecast"},
-		Uses:    slices.Concat(with(pure, "activities"), featureDomain),
-		Never:   exceptSDK,
-	},
+	{Name: "forecast", Folders: []string{"workflows/forecast"}, Uses: with(pure, "activities"), Never: exceptSDK},
 	{
 		Name:    "workers",
 		Folders: []string{"worker", "workflows/recovery"},
@@ -221,72 +256,72 @@ var Table = []Layer{
 	},
 	{Name: "embedded engine", Folders: []string{"internal/embedded"}, Uses: base, Never: []string{gin, gorm}},
 
+	// A module connects the parts of one family.
+	{
+		Name:    "module",
+		Folders: ofFamilies("internal/app/", ""),
+		Uses:    slices.Concat(with(handling, "store", "family store", "family API", "family activities"), familyDomain),
+		Never:   frameworks,
+	},
 	// The installation is what programs and commands share: settings, keys and files.
 	{
 		Name:    "installation",
-		Folders: []string{"app/installation"},
+		Folders: []string{"internal/app/installation"},
 		Uses:    with(handling, "store", "engine", "installation"),
-		Never:   with(exceptSDK, catalog, sampleForms),
+		Never:   exceptSDK,
 	},
 	{
 		Name:    "maintenance",
-		Folders: []string{"app/maintenance"},
-		Never:   with(exceptSDK, "gongzhi/store/db"),
-		Uses: slices.Concat(handling, featureDomain, []string{
-			"recount", "database", "store", "feature store", "feature", "engine", "activities", "runtime", "workers",
-			"installation", "maintenance",
+		Folders: []string{"internal/app/maintenance"},
+		Uses: slices.Concat(handling, familyDomain, []string{
+			"recount", "catalogue", "database", "store", "family store", "module", "engine", "activities", "runtime",
+			"workers", "installation", "maintenance",
 		}),
+		Never: with(exceptSDK, database),
 	},
 	{
 		Name:    "demo",
-		Folders: []string{"app/demo"},
-		Uses:    slices.Concat(with(base, "adapters", "recount"), featureDomain),
+		Folders: []string{"internal/app/demo"},
+		Uses:    slices.Concat(with(base, "adapters", "recount", "catalogue", "examples"), familyDomain, kinds),
 		Never:   exceptSDK,
 	},
 	{Name: "assets", Folders: []string{"web", "docs", "deploy"}, Never: frameworks},
 	// Only the program for one machine contains Temporal's server.
 	{
 		Name:    "programs",
-		Folders: []string{"app", "cmd"},
+		Folders: []string{"internal/app", "cmd"},
 		Uses:    []string{"*"},
-		Never:   []string{gorm, server, "gongzhi/store/db", "gongzhi/internal/embedded", "gongzhi/test"},
+		Never:   []string{gorm, server, database, "gongzhi/internal/embedded", "gongzhi/test"},
 	},
 	{
 		Name:    "one machine",
 		Folders: []string{"cmd/gongzhi"},
 		Uses:    []string{"*"},
-		Never:   []string{gorm, server, "gongzhi/store/db", "gongzhi/test"},
+		Never:   []string{gorm, server, database, "gongzhi/test"},
 	},
-	{Name: "tests", Folders: []string{"test"}, Uses: []string{"*"}, Never: []string{gorm, "gongzhi/store/db"}},
-}
 
-// knowers are the folders that may know every kind of procedure: the catalogue, the demo, and tests. A programme of
-// renewal opens the elections of both committees of a community.
-var knowers = []string{
-	"procedure/catalog", "procedure/election/programme", "app/demo", "internal/sampleform",
-	"server/servertest/votetest", "features/admissions/admissionstest", "features/elections/electionstest",
-	"features/polls/pollstest", "test",
+	{
+		Name:    "API fixture",
+		Folders: []string{"server/servertest"},
+		Uses:    with(handling, "store", "API area", "router", "API fixture", "tests", "hooks", "kind"),
+		Never:   with(exceptGin, "gongzhi/internal/elections", "gongzhi/internal/purchases"),
+	},
+	{
+		Name:    "family fixture",
+		Folders: ofFamilies("internal/", "/*test"),
+		Uses: slices.Concat(handling, familyDomain, kinds, []string{
+			"store", "API fixture", "family store", "family API", "family activities", "module",
+		}),
+		Never: frameworks,
+	},
+	{
+		Name:    "workflow fixture",
+		Folders: []string{"workflows/workflowtest"},
+		Uses:    with(base, "activities", "runtime", "forecast", "store", "embedded engine"),
+		Never:   exceptSDK,
+	},
+	{Name: "tests", Folders: []string{"test"}, Uses: with(kinds, "*"), Never: []string{gorm, database}},
 }
-
-// ports are the packages of hooks and reads below a kind, each with the one feature that may import it. They hold no
-// law, so every procedure may import them too.
-var ports = map[string]string{
-	"procedure/admission/admitting": "features/admissions",
-	"procedure/consent/polling":     "features/polls",
-	"procedure/election/electing":   "features/elections",
-	"procedure/purchase/purchasing": "features/purchases",
-}
-
-// families are the packages of the procedures' workflows, each with the kinds that it may know.
-var families = map[string][]string{
-	"workflows/admissions": {"admission", "refusal", "revision"},
-	"workflows/polls":      {"consent", "convention"},
-	"workflows/elections":  {"election", "party"},
-	"workflows/purchases":  {"purchase"},
-}
-
-// portUsers may import every port: they connect procedures and features, or check their results.
-var portUsers = []string{"app", "app/maintenance/integrity"}
 
 // assetUsers may import the layer "assets", which has the console and the handbook. Their tests run again after
 // each edit of those.
@@ -294,8 +329,16 @@ var assetUsers = []string{"cmd/gongzhi", "cmd/gongzhi-server", "test/system"}
 
 // serverFixtures are the layers that import all handlers, and belowHandlers those whose tests may not use them.
 var (
-	serverFixtures = []string{"API fixture", "feature fixture"}
+	serverFixtures = []string{"API fixture", "family fixture"}
 	belowHandlers  = with(handling, "database", "store")
 )
 
 func with(list []string, more ...string) []string { return slices.Concat(list, more) }
+
+// ofFamilies returns each family's name between prefix and suffix.
+func ofFamilies(prefix, suffix string) (patterns []string) {
+	for _, family := range families {
+		patterns = append(patterns, prefix+family+suffix)
+	}
+	return patterns
+}

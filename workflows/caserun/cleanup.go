@@ -13,9 +13,9 @@ func (c EarlyEnd) SetCleanup(u procedure.Cleanup) {
 	}
 }
 
-// SetPollCleanup is SetCleanup for a case that has a poll: if the case ends early, the activity void voids the poll.
-func (c EarlyEnd) SetPollCleanup(void any) {
-	c.voidPoll = void
+// SetPollCleanup is SetCleanup for a case that has a poll: if the case ends early, the activity voids the poll.
+func (c EarlyEnd) SetPollCleanup(activity any) {
+	c.voidPoll = activity
 	c.SetCleanup(procedure.Cleanup{Poll: true})
 }
 

@@ -10,10 +10,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/procedure"
-	"gongzhi/internal/procedure/catalog"
 	"gongzhi/internal/purchases"
 	"gongzhi/internal/purchases/contracts"
 	"gongzhi/internal/purchases/purchasestest"
+	"gongzhi/internal/purchases/small"
 	"gongzhi/rules"
 	contractapi "gongzhi/server/purchases/contracts"
 	"gongzhi/server/servertest"
@@ -60,7 +60,7 @@ func TestContractWithoutCaseIsPaidAfterItsReview(t *testing.T) {
 			}
 
 			purchasestest.Hook(w, purchases.Small, func(h *purchases.Hooks) {
-				h.DescribeTier = catalog.PurchaseHooks(nil)[purchases.Small].DescribeTier
+				h.DescribeTier = small.Hooks(nil).DescribeTier
 			})
 			v, write := directContract(t, w)
 			require.Contains(t, v.Lines[0].Demands, "本合同的预算为 290,000.00 元，按小额采购属于第三档")

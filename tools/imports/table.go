@@ -55,8 +55,7 @@ var (
 // composers are the folders, with those below them, that put families together. The folder workflows, which lists the
 // workflows, does so too. Any other folder imports no family but its own.
 var composers = []string{
-	"cmd", "internal/app", "internal/procedure/catalog", "internal/sampleform", "server/servertest/votetest", "test",
-	"worker",
+	"cmd", "internal/app", "internal/procedure/catalog", "internal/sampleform", "test", "worker",
 }
 
 // familyTesters are the packages of the core whose tests use built-in procedures, and so run again after an edit of
@@ -213,7 +212,7 @@ var Table = []Layer{
 		Never:   exceptGin,
 	},
 	{Name: "API area", Folders: []string{"server/*"}, Uses: handling, Never: frameworks},
-	{Name: "router", Folders: []string{"server"}, Uses: handling, Never: exceptGin},
+	{Name: "router", Folders: []string{"server"}, Uses: with(handling, "examples"), Never: exceptGin},
 	{
 		Name:    "family API",
 		Folders: ofFamilies("server/", ""),
@@ -260,8 +259,11 @@ var Table = []Layer{
 	{
 		Name:    "module",
 		Folders: ofFamilies("internal/app/", ""),
-		Uses:    slices.Concat(with(handling, "store", "family store", "family API", "family activities"), familyDomain),
-		Never:   frameworks,
+		Uses: slices.Concat(
+			with(handling, "store", "family store", "family API", "family activities"),
+			familyDomain,
+		),
+		Never: frameworks,
 	},
 	// The installation is what programs and commands share: settings, keys and files.
 	{
@@ -303,14 +305,15 @@ var Table = []Layer{
 	{
 		Name:    "API fixture",
 		Folders: []string{"server/servertest"},
-		Uses:    with(handling, "store", "API area", "router", "API fixture", "tests", "hooks", "kind"),
-		Never:   with(exceptGin, "gongzhi/internal/elections", "gongzhi/internal/purchases"),
+		Uses:    with(handling, "store", "API area", "router", "API fixture", "tests"),
+		Never:   exceptGin,
 	},
 	{
 		Name:    "family fixture",
 		Folders: ofFamilies("internal/", "/*test"),
 		Uses: slices.Concat(handling, familyDomain, kinds, []string{
-			"store", "API fixture", "family store", "family API", "family activities", "module",
+			"store", "API area", "API fixture", "family store", "family API", "family activities", "module",
+			"family fixture",
 		}),
 		Never: frameworks,
 	},

@@ -32,7 +32,6 @@ import (
 	"gongzhi/rules/identity"
 	electionapi "gongzhi/server/elections"
 	"gongzhi/server/servertest"
-	"gongzhi/server/servertest/votetest"
 )
 
 const (
@@ -97,7 +96,10 @@ func Electing(t *testing.T) *servertest.World {
 // ElectingWithHooks is Electing with the hooks of some procedures replaced.
 func ElectingWithHooks(t *testing.T, replaced map[procedure.Kind]elections.Hooks) *servertest.World {
 	t.Helper()
-	v := votetest.New(t, func(c *servertest.Config) { configure(c, replaced) })
+	v := servertest.NewLive(t, func(c *servertest.Config) {
+		c.PublicURL = "https://vote.example"
+		configure(c, replaced)
+	})
 	day, err := calendar.ParseDate("2026-11-22")
 	require.NoError(t, err)
 

@@ -8,12 +8,12 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/polls/votetest"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/server/auth"
 	"gongzhi/server/caseapi"
 	"gongzhi/server/servertest"
-	"gongzhi/server/servertest/votetest"
 )
 
 const sampleCase = "/cases/XW-ZR-2026-014"

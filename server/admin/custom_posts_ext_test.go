@@ -8,12 +8,12 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/polls/consent"
+	"gongzhi/internal/polls/votetest"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/server/admin"
 	"gongzhi/server/auth"
 	"gongzhi/server/servertest"
-	"gongzhi/server/servertest/votetest"
 )
 
 // holdsCustomPost defines a post, and makes it the only post of a user.

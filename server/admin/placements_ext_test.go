@@ -7,11 +7,11 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/polls/consent"
+	"gongzhi/internal/polls/votetest"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/server/admin"
 	"gongzhi/server/servertest"
-	"gongzhi/server/servertest/votetest"
 )
 
 const officesFile = `单位,姓名,账号,科室,职务,分管领导

@@ -12,11 +12,11 @@ import (
 
 	"gongzhi/internal/ops"
 	"gongzhi/internal/polls/consent"
+	"gongzhi/internal/polls/votetest"
 	"gongzhi/internal/procedure"
 	"gongzhi/rules"
 	"gongzhi/server/admin"
 	"gongzhi/server/servertest"
-	"gongzhi/server/servertest/votetest"
 	"gongzhi/test/filetest"
 )
 

@@ -9,11 +9,11 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/polls/consent"
+	"gongzhi/internal/polls/votetest"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/server/admin"
 	"gongzhi/server/servertest"
-	"gongzhi/server/servertest/votetest"
 )
 
 func TestStaffFromATable(t *testing.T) {

@@ -7,11 +7,11 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/polls/votetest"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/server/admin"
 	"gongzhi/server/servertest"
-	"gongzhi/server/servertest/votetest"
 )
 
 // streetWithRules is a street alone whose voting period is 45 days, with a change to 50 days that waits

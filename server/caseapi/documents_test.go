@@ -19,11 +19,11 @@ import (
 	"gongzhi/internal/document/documenttest"
 	"gongzhi/internal/document/docx"
 	"gongzhi/internal/document/markup"
+	"gongzhi/internal/polls/votetest"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/server/caseapi"
 	"gongzhi/server/servertest"
-	"gongzhi/server/servertest/votetest"
 )
 
 const (

@@ -7,13 +7,13 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/polls/consent"
+	"gongzhi/internal/polls/votetest"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/schedule"
 	"gongzhi/internal/record"
 	"gongzhi/rules"
 	"gongzhi/server/admin"
 	"gongzhi/server/servertest"
-	"gongzhi/server/servertest/votetest"
 )
 
 func TestForecastRefusals(t *testing.T) {

@@ -10,10 +10,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/polls/votetest"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
 	"gongzhi/server/servertest"
-	"gongzhi/server/servertest/votetest"
 )
 
 // playFund records a case of activity_fund.yaml, in which the head approves only large amounts. The script has +stage

@@ -7,9 +7,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/polls/consent"
+	"gongzhi/internal/polls/votetest"
 	"gongzhi/server/caseapi"
 	"gongzhi/server/servertest"
-	"gongzhi/server/servertest/votetest"
 )
 
 // TestWhoDecidesAVote: owners and residents vote under the same procedure, and its card names both.

@@ -13,12 +13,12 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/polls/consent"
+	"gongzhi/internal/polls/votetest"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 	"gongzhi/server/caseapi"
 	"gongzhi/server/servertest"
-	"gongzhi/server/servertest/votetest"
 )
 
 // clerkedVote is a vote of the community 0101. Its "worker" has a post that sees no case and drafts for nobody.

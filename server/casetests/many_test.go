@@ -8,9 +8,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/polls/votetest"
 	"gongzhi/internal/procedure"
 	"gongzhi/server/servertest"
-	"gongzhi/server/servertest/votetest"
 )
 
 func TestOneRequestUrgesAllWhoHaveNotAnswered(t *testing.T) {

@@ -9,9 +9,9 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/polls/consent"
+	"gongzhi/internal/polls/votetest"
 	"gongzhi/internal/procedure"
 	"gongzhi/server/servertest"
-	"gongzhi/server/servertest/votetest"
 )
 
 func TestAnUnmannedTaskNamesItsCause(t *testing.T) {

@@ -8,9 +8,9 @@ import (
 
 	"gongzhi/internal/ops"
 	"gongzhi/internal/polls/consent"
+	"gongzhi/internal/polls/votetest"
 	"gongzhi/internal/procedure"
 	"gongzhi/server/servertest"
-	"gongzhi/server/servertest/votetest"
 )
 
 func TestNamesakesAreToldApart(t *testing.T) {

@@ -9,12 +9,12 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/polls/votetest"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 	"gongzhi/server/reporting"
 	"gongzhi/server/servertest"
-	"gongzhi/server/servertest/votetest"
 	"gongzhi/test/filetest"
 )
 

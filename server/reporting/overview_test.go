@@ -12,6 +12,7 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/polls/consent"
+	"gongzhi/internal/polls/votetest"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/voting"
 	"gongzhi/internal/record"
@@ -20,7 +21,6 @@ import (
 	"gongzhi/server/module"
 	"gongzhi/server/reporting"
 	"gongzhi/server/servertest"
-	"gongzhi/server/servertest/votetest"
 	"gongzhi/test/filetest"
 )
 

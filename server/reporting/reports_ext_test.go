@@ -11,11 +11,11 @@ import (
 	"github.com/xuri/excelize/v2"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/polls/votetest"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/server/reporting"
 	"gongzhi/server/servertest"
-	"gongzhi/server/servertest/votetest"
 	"gongzhi/test/filetest"
 )
 

@@ -6,8 +6,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/polls/votetest"
 	"gongzhi/internal/procedure"
-	"gongzhi/server/servertest/votetest"
 	"gongzhi/test/filetest"
 )
 

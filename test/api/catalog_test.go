@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/polls/votetest"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/catalog"
 	"gongzhi/internal/purchases/small"
@@ -15,7 +16,6 @@ import (
 	"gongzhi/server/admin"
 	"gongzhi/server/caseapi"
 	"gongzhi/server/servertest"
-	"gongzhi/server/servertest/votetest"
 	"gongzhi/test/filetest"
 )
 

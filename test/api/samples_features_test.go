@@ -16,6 +16,7 @@ import (
 	"gongzhi/internal/polls"
 	"gongzhi/internal/polls/ballot"
 	"gongzhi/internal/polls/pollstest"
+	"gongzhi/internal/polls/votetest"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
 	"gongzhi/internal/purchases/purchasestest"
@@ -23,7 +24,6 @@ import (
 	"gongzhi/internal/staff"
 	"gongzhi/server/residents"
 	"gongzhi/server/servertest"
-	"gongzhi/server/servertest/votetest"
 )
 
 func staffSamples() map[string]sample {

@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/app/demo"
 	"gongzhi/internal/polls/ballot"
 	"gongzhi/internal/polls/consent"
+	"gongzhi/internal/polls/demorolls"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/purchases"
 	"gongzhi/internal/purchases/purchase"
@@ -108,7 +109,7 @@ func (q *quarterRun) answer(ctx context.Context, m *matter, t record.Task) error
 	}
 
 	if m.kind == consent.Kind && t.Stage == "roll" {
-		roll, err := ballot.RollFile(demo.TingyuRoll(), rules.ByOwner)
+		roll, err := ballot.RollFile(demorolls.TingyuRoll(), rules.ByOwner)
 		if err != nil {
 			return err
 		}

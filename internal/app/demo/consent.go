@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/apiclient"
 	"gongzhi/internal/polls/ballot"
 	"gongzhi/internal/polls/consent"
+	"gongzhi/internal/polls/demorolls"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/sampleform"
 	"gongzhi/internal/slicex"
@@ -136,7 +137,7 @@ func sampleVotes(p *player) []*vote {
 			secretary:    "sq0103.fu",
 			witness:      "sq0103.mei",
 			form:         facade,
-			roll:         TingyuRoll(),
+			roll:         demorolls.TingyuRoll(),
 			choices:      chooseFor59Voters(44),
 			paperBallots: 4,
 			outcome:      rules.Passed,
@@ -150,7 +151,7 @@ func sampleVotes(p *player) []*vote {
 			secretary: "sq0103.fu",
 			witness:   "sq0103.mei",
 			form:      garage,
-			roll:      TingyuRoll(),
+			roll:      demorolls.TingyuRoll(),
 			choices:   chooseFor59Voters(43),
 			outcome:   rules.Rejected,
 			why:       "（44/59）",
@@ -162,7 +163,7 @@ func sampleVotes(p *player) []*vote {
 			secretary: "sq0101.jing",
 			witness:   "sq0101.zhong",
 			form:      lights,
-			roll:      HuaiyinHouseholds(),
+			roll:      demorolls.HuaiyinHouseholds(),
 			choices: func(all []letter) map[string]ballot.Choice {
 				return slicex.Index(all[:1230], func(l letter) (string, ballot.Choice) { return l.No, ballot.Yes })
 			},

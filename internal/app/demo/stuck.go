@@ -11,6 +11,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/admissions/admission"
 	"gongzhi/internal/apiclient"
+	"gongzhi/internal/polls/demorolls"
 	"gongzhi/internal/sampleform"
 )
 
@@ -75,7 +76,7 @@ func (s *incidentStory) proposePoll(what string) (*vote, error) {
 		organiser: "sq0101.tao",
 		secretary: "sq0101.jing",
 		witness:   "sq0101.zhong",
-		roll:      HuaiyinHouseholds()[:8],
+		roll:      demorolls.HuaiyinHouseholds()[:8],
 		form:      sampleform.HouseholdsVote("卡点演示 "+s.tag+"："+what, "逐层更换楼道灯，由区财政补助。"),
 	}
 	v.form.Hidden = new(false) // only where running results are open does the list say that a vote can no longer pass

@@ -15,8 +15,8 @@ import (
 	"github.com/xuri/excelize/v2"
 	"golang.org/x/text/encoding/simplifiedchinese"
 
-	"gongzhi/internal/app/demo"
 	"gongzhi/internal/polls/ballot"
+	"gongzhi/internal/polls/demorolls"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/spreadsheet"
 	"gongzhi/rules"
@@ -151,8 +151,8 @@ func TestRoundTrip(t *testing.T) {
 		Contact:  "000-0000-0001",
 	}
 	for c, lines := range map[rules.Counting][]ballot.Line{
-		rules.ByOwner:     demo.TingyuRoll(),
-		rules.ByHousehold: demo.HuaiyinHouseholds()[:90],
+		rules.ByOwner:     demorolls.TingyuRoll(),
+		rules.ByHousehold: demorolls.HuaiyinHouseholds()[:90],
 		rules.ByResident:  {resident},
 	} {
 		var rows []row

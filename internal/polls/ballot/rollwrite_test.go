@@ -5,8 +5,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/app/demo"
 	"gongzhi/internal/polls/ballot"
+	"gongzhi/internal/polls/demorolls"
 	"gongzhi/rules"
 )
 
@@ -14,8 +14,8 @@ import (
 func TestRollFile_IsReadBack(t *testing.T) {
 	t.Parallel()
 	for c, lines := range map[rules.Counting][]ballot.Line{
-		rules.ByOwner:     demo.TingyuRoll(),
-		rules.ByHousehold: demo.HuaiyinHouseholds(),
+		rules.ByOwner:     demorolls.TingyuRoll(),
+		rules.ByHousehold: demorolls.HuaiyinHouseholds(),
 	} {
 		content, err := ballot.RollFile(lines, c)
 		require.NoError(t, err)

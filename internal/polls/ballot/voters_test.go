@@ -12,8 +12,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/app/demo"
 	"gongzhi/internal/polls/ballot"
+	"gongzhi/internal/polls/demorolls"
 	"gongzhi/rules"
 )
 
@@ -63,7 +63,7 @@ func built(t *testing.T, o rules.RollOptions, lines ...ballot.Line) []ballot.Vot
 // TestVoters numbers, masks and addresses the voters of 听雨花园.
 func TestVoters(t *testing.T) {
 	t.Parallel()
-	lines := demo.TingyuRoll()
+	lines := demorolls.TingyuRoll()
 	rand.New(rand.NewPCG(1, 2)).Shuffle(len(lines), func(i, j int) { lines[i], lines[j] = lines[j], lines[i] })
 	voters := built(t, byOwner(rules.ExactSet), lines...)
 	require.Len(t, voters, 87)
@@ -238,7 +238,7 @@ func TestUncounted(t *testing.T) {
 // TestFingerprint stays the same whatever the order of the lines, and changes with every field.
 func TestFingerprint(t *testing.T) {
 	t.Parallel()
-	lines := demo.TingyuRoll()
+	lines := demorolls.TingyuRoll()
 	print := ballot.Fingerprint(lines)
 	assert.Regexp(t, "^[0-9a-f]{64}$", print)
 	shuffled := slices.Clone(lines)

@@ -16,12 +16,12 @@ import (
 	"gongzhi/internal/polls/ballot"
 	"gongzhi/internal/polls/consent"
 	pollstore "gongzhi/internal/polls/store"
+	"gongzhi/internal/polls/votetest"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/roll"
 	"gongzhi/rules"
 	pollapi "gongzhi/server/polls"
 	"gongzhi/server/servertest"
-	"gongzhi/server/servertest/votetest"
 )
 
 // Secret returns the installation secret of the tests.

@@ -14,6 +14,7 @@ import (
 	pollactivities "gongzhi/activities/polls"
 	"gongzhi/internal/app/demo"
 	"gongzhi/internal/polls/ballot"
+	"gongzhi/internal/polls/demorolls"
 	pollstore "gongzhi/internal/polls/store"
 	"gongzhi/internal/store"
 	"gongzhi/internal/store/stores"
@@ -69,7 +70,7 @@ func openBox(t *testing.T, unsafe bool) *box {
 		Rule:      rule,
 		Options:   rules.RollOptions{Counting: rules.ByHousehold},
 	}))
-	lines := demo.HuaiyinHouseholds()
+	lines := demorolls.HuaiyinHouseholds()
 	n := len(lines)
 	_, err = thisBox.store.AddRoll(ctx, thisBox.number, lines, ballot.RollVersion{
 		Fingerprint: ballot.Fingerprint(lines),

@@ -24,6 +24,7 @@ import (
 	"gongzhi/internal/app/installation/keyring"
 	"gongzhi/internal/polls/ballot"
 	"gongzhi/internal/polls/consent"
+	"gongzhi/internal/polls/demorolls"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/catalog"
 	"gongzhi/internal/record"
@@ -73,7 +74,7 @@ func GoesOn(t *testing.T, release string, prepare func(data string)) {
 	data := filepath.Join(dir, "data")
 	named := func() int { // people on a roll, in the file of the database
 		file := filetest.Read(t, filepath.Join(data, "gongzhi.db"))
-		return bytes.Count(file, []byte(demo.TingyuRoll()[0].Owners[0].Name))
+		return bytes.Count(file, []byte(demorolls.TingyuRoll()[0].Owners[0].Name))
 	}
 	require.Equal(t, filepath.Base(release) == "2805cae", named() > 0,
 		"the control: that release alone stored rolls unencrypted")

@@ -8,8 +8,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/app/demo"
 	"gongzhi/internal/polls/ballot"
+	"gongzhi/internal/polls/demorolls"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/rules"
@@ -47,7 +47,7 @@ func allCases(t *testing.T, w *systemtest.Town) []record.Case {
 // importOwners gives a vote the owners of 听雨花园 as its roll.
 func importOwners(t *testing.T, w *systemtest.Town, number string) {
 	t.Helper()
-	roll, err := ballot.RollFile(demo.TingyuRoll(), rules.ByOwner)
+	roll, err := ballot.RollFile(demorolls.TingyuRoll(), rules.ByOwner)
 	require.NoError(t, err)
 	host := w.As(t, Organiser)
 	require.NoError(t, host.Upload(t.Context(), "/polls/"+number+"/roll", "清册.csv", roll,

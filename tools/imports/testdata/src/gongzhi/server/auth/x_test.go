@@ -1,3 +1,3 @@
 package auth_test
 
-import _ "gongzhi/server/servertest/votetest" // want `a second time`
+import _ "gongzhi/internal/polls/votetest" // want `a second time`

@@ -1,4 +1,4 @@
-package demo_test
+package demorolls_test
 
 import (
 	"slices"
@@ -7,15 +7,15 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/app/demo"
 	"gongzhi/internal/polls/ballot"
+	"gongzhi/internal/polls/demorolls"
 	"gongzhi/rules"
 )
 
 // TestTingyu holds the estate of the worked example to its figures, under both ways to tell the same buyer.
 func TestTingyu(t *testing.T) {
 	t.Parallel()
-	lines := demo.TingyuRoll()
+	lines := demorolls.TingyuRoll()
 	require.Len(t, lines, 100)
 	for _, key := range []rules.BuyerKey{rules.ExactSet, rules.AnySharedOwner} {
 		count, err := ballot.CountVoters(lines, rules.RollOptions{Counting: rules.ByOwner, BuyerKey: key})
@@ -30,7 +30,7 @@ func TestTingyu(t *testing.T) {
 // TestHuaiyin holds the roll of the community to its 1,640 households, each its own, the same each time.
 func TestHuaiyin(t *testing.T) {
 	t.Parallel()
-	lines := demo.HuaiyinHouseholds()
+	lines := demorolls.HuaiyinHouseholds()
 	count, err := ballot.CountVoters(lines, rules.RollOptions{Counting: rules.ByHousehold})
 	require.NoError(t, err)
 	assert.Equal(t, rules.Weight{Heads: 1640}, count.Total)
@@ -45,5 +45,5 @@ func TestHuaiyin(t *testing.T) {
 	assert.Len(t, names, 1640, "no two people have one name")
 	assert.Less(t, buildings["42"], ballot.SmallCell)
 	assert.Less(t, buildings["43"], ballot.SmallCell)
-	assert.Equal(t, ballot.Fingerprint(lines), ballot.Fingerprint(demo.HuaiyinHouseholds()))
+	assert.Equal(t, ballot.Fingerprint(lines), ballot.Fingerprint(demorolls.HuaiyinHouseholds()))
 }

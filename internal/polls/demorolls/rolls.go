@@ -1,4 +1,5 @@
-package demo
+// Package demorolls has the invented rolls of the demonstration, which tests use too. Begin with [TingyuRoll].
+package demorolls
 
 import (
 	"fmt"

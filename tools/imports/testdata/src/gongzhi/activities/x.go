@@ -1,9 +1,9 @@
 package activities
 
 import (
-	_ "gongzhi/features/elections/count" // want `activities must not import gongzhi/features/elections/count`
-	_ "gongzhi/procedure/admission"      // want `only the catalogue, the workflow of the kind`
-	_ "gongzhi/procedure/catalog"
-	_ "gongzhi/store" // want `activities must not import gongzhi/store`
+	_ "gongzhi/internal/admissions/admission" // want `the core imports no family`
+	_ "gongzhi/internal/elections/count"      // want `activities must not import gongzhi/internal/elections/count`
+	_ "gongzhi/internal/procedure/catalog"    // want `it puts families together`
+	_ "gongzhi/internal/store"                // want `activities must not import gongzhi/internal/store`
 	_ "net/http"
 )

@@ -1,3 +1,3 @@
 package rules
 
-import _ "gongzhi/store" // a test may join what the product keeps apart
+import _ "gongzhi/internal/store" // a test may join what the product keeps apart

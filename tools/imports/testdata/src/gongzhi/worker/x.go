@@ -2,6 +2,6 @@ package worker
 
 import (
 	_ "gongzhi/activities"
-	_ "gongzhi/store" // want `worker must not import gongzhi/store`
+	_ "gongzhi/internal/store" // want `worker must not import gongzhi/internal/store`
 	_ "gongzhi/workflows"
 )

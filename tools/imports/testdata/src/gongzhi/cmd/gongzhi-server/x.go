@@ -1,6 +1,6 @@
 package main
 
 import (
-	_ "gongzhi/app"
+	_ "gongzhi/internal/app"
 	_ "gongzhi/internal/embedded" // want `cmd/gongzhi-server must not import gongzhi/internal/embedded`
 )

@@ -1,5 +1,5 @@
 package cases
 
-import _ "gongzhi/features/polls/api" // want `internal/cases must not import gongzhi/features/polls/api`
+import _ "gongzhi/server/polls" // want `internal/cases must not import gongzhi/server/polls`
 
-import _ "gongzhi/procedure/election/electing" // want `only the catalogue, the workflow of the kind`
+import _ "gongzhi/internal/elections" // want `the core imports no family`

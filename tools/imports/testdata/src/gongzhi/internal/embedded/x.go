@@ -2,5 +2,5 @@ package embedded
 
 import (
 	_ "go.temporal.io/server/temporal"
-	_ "gongzhi/store" // want `internal/embedded must not import gongzhi/store`
+	_ "gongzhi/internal/store" // want `internal/embedded must not import gongzhi/internal/store`
 )

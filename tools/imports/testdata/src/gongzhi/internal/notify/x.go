@@ -1,6 +1,6 @@
 package notify
 
 import (
-	_ "gongzhi/procedure"
+	_ "gongzhi/internal/procedure"
 	_ "gongzhi/server" // want `internal/notify must not import gongzhi/server`
 )

@@ -1,6 +1,6 @@
 package ops
 
 import (
-	_ "gongzhi/procedure"
+	_ "gongzhi/internal/procedure"
 	_ "gongzhi/server" // want `internal/ops must not import gongzhi/server`
 )

@@ -1,6 +1,6 @@
 package admin
 
 import (
-	_ "gongzhi/features/elections/api" // want `server/admin must not import gongzhi/features/elections/api`
-	_ "gongzhi/server/opsapi"          // want `server/admin must not import gongzhi/server/opsapi`
+	_ "gongzhi/server/elections" // want `server/admin must not import gongzhi/server/elections`
+	_ "gongzhi/server/opsapi"    // want `server/admin must not import gongzhi/server/opsapi`
 )

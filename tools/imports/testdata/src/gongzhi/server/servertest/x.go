@@ -1,3 +1,3 @@
 package servertest
 
-import _ "gongzhi/procedure/consent" // want `only the catalogue`
+import _ "gongzhi/internal/polls/consent" // want `the core imports no family`

@@ -1,3 +1,3 @@
 package admissions
 
-import _ "gongzhi/procedure/admission"
+import _ "gongzhi/internal/admissions/admission"

@@ -1,6 +1,6 @@
 package workflowtest
 
 import (
-	_ "gongzhi/procedure/admission"  // want `only the catalogue, the workflow of the kind`
-	_ "gongzhi/workflows/admissions" // want `it is in the layer "family"`
+	_ "gongzhi/internal/admissions/admission" // want `the core imports no family`
+	_ "gongzhi/workflows/admissions"          // want `the core imports no family`
 )

@@ -1,0 +1,5 @@
+package polls
+
+type Activities struct{}
+
+func (*Activities) OpenPoll() {}

@@ -1,5 +1,0 @@
-package api
-
-import (
-	_ "gongzhi/features/purchases/store" // want `features/purchases/api must not import gongzhi/features/purchases/store`
-)

@@ -1,0 +1,3 @@
+package demo
+
+import _ "gongzhi/internal/admissions/admission"

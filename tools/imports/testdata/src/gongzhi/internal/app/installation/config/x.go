@@ -1,0 +1,3 @@
+package config
+
+import _ "gongzhi/internal/procedure/catalog" // want `it puts families together`

@@ -1,0 +1,3 @@
+package count
+
+import _ "gongzhi/internal/polls/consent" // want `no family imports another`

@@ -1,0 +1,3 @@
+package notify
+
+import _ "gongzhi/internal/polls/consent" // it is among familyTesters

@@ -1,0 +1,3 @@
+package ops
+
+import _ "gongzhi/internal/polls/consent" // want `the core imports no family`

@@ -1,0 +1,3 @@
+package catalog
+
+import _ "gongzhi/internal/admissions/admission"

@@ -1,3 +1,0 @@
-package catalog
-
-import _ "gongzhi/procedure/admission"

@@ -1,0 +1,5 @@
+package polls
+
+import "gongzhi/server/rest"
+
+var Routes = []rest.Route{rest.Get()}

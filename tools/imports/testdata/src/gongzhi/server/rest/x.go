@@ -1,0 +1,7 @@
+package rest
+
+type Route struct{}
+
+type Page struct{}
+
+func Get() Route { return Route{} }

@@ -1,5 +1,0 @@
-package votetest
-
-import _ "gongzhi/procedure/consent"
-
-import _ "gongzhi/server/servertest"

@@ -63,26 +63,26 @@ func (b *Book) awaitsReviewOfBankReturn() bool {
 	return slices.ContainsFunc(b.Entries, func(e Entry) bool { return e.BankReturn != nil && b.AwaitsReview(e.Seq) })
 }
 
-func (b *Book) checkBankReturn(r BankReturn, today calendar.Date) error {
-	if !b.Returnable(r.Seq) {
+func (ch checker) checkBankReturn(r BankReturn) error {
+	if !ch.Returnable(r.Seq) {
 		return conflictf(CodeEntry, "第 %d 笔不是支付记录，或已冲销、已登记退票。请刷新页面。", r.Seq)
 	}
 	if isBlank(r.Why) {
 		return invalidf(CodeEntry, "请写明退票原因。")
 	}
-	if paidOn := b.Entries[r.Seq-1].Payment.Day; r.Day.Valid() && r.Day.Before(paidOn) {
+	if paidOn := ch.Entries[r.Seq-1].Payment.Day; r.Day.Valid() && r.Day.Before(paidOn) {
 		return invalidf(CodeDay, "退票日期不得早于支付日期%s。", paidOn.Long())
 	}
-	return cmp.Or(checkPastDay(r.Day, today), b.checkNothingRecovered(r.Seq))
+	return cmp.Or(checkPastDay(r.Day, ch.today), ch.checkNothingRecovered(r.Seq))
 }
 
 // checkNothingRecovered refuses the return of a payment after which an overpayment has come back or was written off.
 // The provider cannot have been overpaid with money that never arrived.
-func (b *Book) checkNothingRecovered(payment int) error {
-	for _, e := range b.EntriesInForce() {
-		if e.Seq > payment && b.recovers(e) {
+func (ch checker) checkNothingRecovered(payment int) error {
+	for _, e := range ch.EntriesInForce() {
+		if e.Seq > payment && ch.recovers(e) {
 			return conflictf(CodeEntry, "第 %d 笔%s以该笔款项已到账为前提。确已退票的，请先冲销第 %d 笔。",
-				e.Seq, b.EntryTitle(e), e.Seq)
+				e.Seq, ch.EntryTitle(e), e.Seq)
 		}
 	}
 	return nil

@@ -144,23 +144,25 @@ func (b *Book) Add(e Entry, l Limits, today calendar.Date) (next *Book, added bo
 	if e.Termination != nil {
 		e.Termination = b.withEarned(*e.Termination)
 	}
-	if err := b.checkEntry(e, l, today); err != nil {
+
+	ch := checker{Book: b, limits: l, today: today}
+	if err := ch.checkEntry(e); err != nil {
 		return b, false, err
 	}
 	if b.isOrReversesAlreadyPaid(e) {
 		b.markAlreadyPaid(&e)
 	}
-	e.Warnings = slices.Concat(e.Warnings, b.findIrregularities(e))
+	e.Warnings = slices.Concat(e.Warnings, ch.findIrregularities(e))
 	if e.Work != nil {
-		e.Warnings = slices.Concat(e.Warnings, b.serviceRecordDoubts(*e.Work))
+		e.Warnings = slices.Concat(e.Warnings, ch.serviceRecordDoubts(*e.Work))
 	}
 	if e.Acceptance != nil {
-		ofDay := b.earlierAcceptanceDoubts(e)
-		e.Warnings = slices.Concat(e.Warnings, b.acceptanceDoubts(*e.Acceptance), b.overrulingDoubts(e), ofDay)
+		ofDay := ch.earlierAcceptanceDoubts(e)
+		e.Warnings = slices.Concat(e.Warnings, ch.acceptanceDoubts(*e.Acceptance), ch.overrulingDoubts(e), ofDay)
 		b.markDatedBack(&e, len(ofDay) > 0)
 	}
 	if e.Payment != nil {
-		ofDay := b.earlierDayDoubts(e)
+		ofDay := ch.earlierDayDoubts(e)
 		e.Warnings = slices.Concat(e.Warnings, b.PayeeDoubts(*e.Payment), ofDay)
 		b.markDatedBack(&e, len(ofDay) > 0)
 	}
@@ -168,13 +170,13 @@ func (b *Book) Add(e Entry, l Limits, today calendar.Date) (next *Book, added bo
 		b.markBankReturn(&e)
 	}
 	if e.Undo != nil {
-		e.Warnings = slices.Concat(e.Warnings, b.reversalDoubts(e))
+		e.Warnings = slices.Concat(e.Warnings, ch.reversalDoubts(e))
 	}
 	if e.Refund != nil {
-		e.Warnings = slices.Concat(e.Warnings, b.earlyRefundDoubts(*e.Refund))
+		e.Warnings = slices.Concat(e.Warnings, ch.earlyRefundDoubts(*e.Refund))
 	}
 	if e.WriteOff != nil {
-		e.Warnings = slices.Concat(e.Warnings, b.writeOffDoubts())
+		e.Warnings = slices.Concat(e.Warnings, ch.writeOffDoubts())
 	}
 
 	e.Seq, e.Pending = len(b.Entries)+1, e.Pending || e.Fund != nil || e.WriteOff != nil
@@ -183,7 +185,7 @@ func (b *Book) Add(e Entry, l Limits, today calendar.Date) (next *Book, added bo
 		return nil, false, err
 	}
 
-	next.Entries[e.Seq-1].Warnings = slices.Concat(e.Warnings, b.debtDoubts(e, next))
+	next.Entries[e.Seq-1].Warnings = slices.Concat(e.Warnings, ch.debtDoubts(e, next))
 	return next, true, nil
 }
 

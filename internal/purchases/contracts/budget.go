@@ -62,31 +62,31 @@ func (b *Book) applyFund(seq int, f Fund) {
 
 // checkFund refuses added budget for too late a year, without a document number, entered twice, or beyond the
 // contract's needs.
-func (b *Book) checkFund(f Fund, today calendar.Date) error {
-	if err := f.check(b.Terms); err != nil {
+func (ch checker) checkFund(f Fund) error {
+	if err := f.check(ch.Terms); err != nil {
 		return err
 	}
-	if until, _ := calendar.ParseDate(b.Term.Until); f.Year > max(until.Year+1, today.Year) {
+	if until, _ := calendar.ParseDate(ch.Term.Until); f.Year > max(until.Year+1, ch.today.Year) {
 		return invalidf(CodeBudget, "合同于 %s 到期，不涉及 %d 年的预算，请核对年度。", until, f.Year)
 	}
 	if !strings.ContainsFunc(f.Basis, unicode.IsDigit) {
 		return invalidf(CodeBudget, "“%.40s”不是有效的批复文号。请按预算批复填写文号，如“财预〔2027〕12号”。", f.Basis)
 	}
 
-	have := b.FundsOf(f.Year)
-	for _, e := range b.EntriesInForce() {
-		if e.Fund == nil || e.Fund.Year != f.Year || b.isRefused(e.Seq) {
+	have := ch.FundsOf(f.Year)
+	for _, e := range ch.EntriesInForce() {
+		if e.Fund == nil || e.Fund.Year != f.Year || ch.isRefused(e.Seq) {
 			continue
 		}
 		if e.Fund.Fen == f.Fen && identity.SameReference(e.Fund.Basis, f.Basis) {
 			return conflictf(CodeTwice, "%s 批复的该笔预算已登记在第 %d 笔。", e.Fund.Basis, e.Seq)
 		}
-		if b.AwaitsReview(e.Seq) {
+		if ch.AwaitsReview(e.Seq) {
 			have += e.Fund.Fen
 		}
 	}
 
-	if most := max(b.Budget, b.Total()); have+f.Fen > most {
+	if most := max(ch.Budget, ch.Total()); have+f.Fen > most {
 		return conflictf(CodeBudget,
 			"%d 年已有预算 %s 元（含待复核的金额），最多再增加 %s 元：单个年度的预算不得超过采购预算或合同总额 %s 元。批复中含其他项目的，仅填写本合同的部分。",
 			f.Year, rules.Yuan(have), rules.Yuan(max(most-have, 0)), rules.Yuan(most))

@@ -85,29 +85,29 @@ func (b *Book) surplusName() string {
 
 // checkReturn validates a repayment by the provider against the overpayment, written off or not, and the
 // days of the payments.
-func (b *Book) checkReturn(r Return, today calendar.Date) error {
-	if b.closing == nil && b.sumExcess() == 0 {
+func (ch checker) checkReturn(r Return) error {
+	if ch.closing == nil && ch.sumExcess() == 0 {
 		return conflictf(CodeEntry,
 			"当前不存在应退回的款项：未抵扣的预付款从后续各期扣回，仅不足抵扣或结算、解除后多付的部分须退回。支付登记有误的，可冲销。")
 	}
 
-	err := cmp.Or(fromRuleError(rules.CheckMoney("退回金额", r.Fen)), checkPastDay(r.Day, today))
+	err := cmp.Or(fromRuleError(rules.CheckMoney("退回金额", r.Fen)), checkPastDay(r.Day, ch.today))
 	if err != nil {
 		return err
 	}
 	if isBlank(r.Voucher) {
 		return invalidf(CodeEntry, "请填写收款凭证号。")
 	}
-	if err := b.checkVoucher(Entry{Return: &r}); err != nil {
+	if err := ch.checkVoucher(Entry{Return: &r}); err != nil {
 		return err
 	}
-	if back := b.sumExcess(); r.Fen > back {
+	if back := ch.sumExcess(); r.Fen > back {
 		return conflictf(CodeAbove, "退回 %s 元超过须退回的%s %s 元。",
-			rules.Yuan(r.Fen), b.surplusName(), rules.Yuan(back))
+			rules.Yuan(r.Fen), ch.surplusName(), rules.Yuan(back))
 	}
 
 	var paid int64 // the sum paid by that day
-	for _, e := range b.EntriesInForce() {
+	for _, e := range ch.EntriesInForce() {
 		if e.Payment != nil && !e.Payment.Day.After(r.Day) {
 			paid += e.Payment.Fen
 		}

@@ -18,31 +18,31 @@ func checkPastDay(day, today calendar.Date) error {
 }
 
 // checkDaySinceSigning refuses a day before the contract or after today.
-func (b *Book) checkDaySinceSigning(day, today calendar.Date) error {
-	if day.IsZero() || day.Before(b.Signed) || day.After(today) {
-		return invalidf(CodeDay, "日期须在合同签订日 %s至今日 %s之间。", b.Signed.Long(), today.Long())
+func (ch checker) checkDaySinceSigning(day calendar.Date) error {
+	if day.IsZero() || day.Before(ch.Signed) || day.After(ch.today) {
+		return invalidf(CodeDay, "日期须在合同签订日 %s至今日 %s之间。", ch.Signed.Long(), ch.today.Long())
 	}
 	return nil
 }
 
 // checkDayOfService refuses a day after today, or before both the signing and the term.
-func (b *Book) checkDayOfService(day, today calendar.Date) error {
-	if err := checkPastDay(day, today); err != nil {
+func (ch checker) checkDayOfService(day calendar.Date) error {
+	if err := checkPastDay(day, ch.today); err != nil {
 		return err
 	}
-	if from, _ := b.termDays(); day.Before(from) && day.Before(b.Signed) {
-		return invalidf(CodeDay, "合同于%s签订，服务自%s开始，所填日期早于这两个日期，请核对。", b.Signed.Long(), from.Long())
+	if from, _ := ch.termDays(); day.Before(from) && day.Before(ch.Signed) {
+		return invalidf(CodeDay, "合同于%s签订，服务自%s开始，所填日期早于这两个日期，请核对。", ch.Signed.Long(), from.Long())
 	}
 	return nil
 }
 
 // checkAcceptanceDay refuses an acceptance before any work can have begun, or before an earlier acceptance of the same
 // milestone.
-func (b *Book) checkAcceptanceDay(a Acceptance, today calendar.Date) error {
-	if err := b.checkDayOfService(a.Day, today); err != nil {
+func (ch checker) checkAcceptanceDay(a Acceptance) error {
+	if err := ch.checkDayOfService(a.Day); err != nil {
 		return err
 	}
-	for _, e := range b.EntriesInForce() {
+	for _, e := range ch.EntriesInForce() {
 		if e.Acceptance != nil && e.Acceptance.Milestone == a.Milestone && a.Day.Before(e.Acceptance.Day) {
 			return invalidf(CodeDay, "上次验收日期为 %s，再次验收的日期不得早于该日。", e.Acceptance.Day)
 		}
@@ -52,9 +52,9 @@ func (b *Book) checkAcceptanceDay(a Acceptance, today calendar.Date) error {
 
 // acceptanceDoubts warns if a is dated before an earlier milestone is due, passes work before its due day without a
 // reason, or has a group of one in a purchase above the limit.
-func (b *Book) acceptanceDoubts(a Acceptance) (found procedure.Findings) {
-	s := b.Stages[a.Milestone-1]
-	for _, o := range b.Stages {
+func (ch checker) acceptanceDoubts(a Acceptance) (found procedure.Findings) {
+	s := ch.Stages[a.Milestone-1]
+	for _, o := range ch.Stages {
 		if s.Supplement == "" && o.Supplement == "" && !o.Advance && o.Due.Before(s.Due) && a.Day.Before(o.Due) {
 			found.Doubt(CodeDay, "day", "前序节点“%s”于%s期满，但“%s”已验收，请在支付前核对节点是否选择有误",
 				o.Name, o.Due.Long(), s.Name)
@@ -65,7 +65,7 @@ func (b *Book) acceptanceDoubts(a Acceptance) (found procedure.Findings) {
 	if s.DescribeEarlyAcceptance(a) != "" && !isReason(a.WhyEarly) {
 		found.Doubt(CodeDay, "why_early", "未写明提前完成的情况，请在支付前核实服务是否已完成")
 	}
-	if len(a.Group) == 1 && b.Channel != rules.BelowLimit {
+	if len(a.Group) == 1 && ch.Channel != rules.BelowLimit {
 		found.Doubt(CodeOpinion, "group", "验收小组仅%s一人，请在支付前核对验收书上的签字", a.Group[0])
 	}
 

@@ -205,9 +205,9 @@ func describeLead(day, earned calendar.Date) string {
 }
 
 // earlyRefundDoubts warns if the performance bond goes back long before the work that it secures is due.
-func (b *Book) earlyRefundDoubts(r Refund) (found procedure.Findings) {
-	isSecured := func(s Stage) bool { return !s.Settled() && b.isFarAhead(r.Day, s.agreedDue) }
-	if r.Kind == PerformanceBond && r.Kept < b.findBond(r.Kind).Fen && slices.ContainsFunc(b.Stages, isSecured) {
+func (ch checker) earlyRefundDoubts(r Refund) (found procedure.Findings) {
+	isSecured := func(s Stage) bool { return !s.Settled() && ch.isFarAhead(r.Day, s.agreedDue) }
+	if r.Kind == PerformanceBond && r.Kept < ch.findBond(r.Kind).Fen && slices.ContainsFunc(ch.Stages, isSecured) {
 		found.Doubt(CodeBond, "day", "服务尚未完成，履约保证金已退还")
 	}
 	return found

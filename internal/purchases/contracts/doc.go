@@ -8,28 +8,7 @@
 // payable. [Book.Add] then refuses a [Payment] of 60,000 yuan for that milestone, because it exceeds what was accepted.
 // A payment that was recorded by mistake is never deleted: a further entry, an [Undo], reverses it.
 //
-// # Files
-//
-// Begin with terms.go and entry.go, which have what is stored. Then read book.go, in which [Fold] computes a book from
-// its entries and [Book.Add] appends one, and judge.go, which checks a new entry.
-//   - Further checks of an entry: dates.go, duplicates.go, vouchers.go, members.go, provider.go and payee.go. limits.go
-//     loads the legal limits. irregular.go finds the rules that an accepted entry has broken, and warned_payment.go
-//     reports such an entry or a doubtful payment.
-//   - Money: ledger.go has the double-entry accounts, advance.go sets off an advance, budget.go adds budget, and
-//     closing.go fixes the final sum. years.go adds up the payments of each year, and payments.go lists them.
-//   - Entries with rules of their own: reversal.go, reduction.go, termination.go, write_off.go, already_paid.go,
-//     bank_return.go, and grant.go for the settlement of a grant.
-//   - Review by a second person: confirmation.go says when it is needed. departure.go and signed_times.go find where an
-//     entry gives more money or time than was approved.
-//   - Deadlines: obligations.go derives what the buyer still has to do, and lateness.go finds what was late. See also
-//     acceptance_period.go and days_off.go.
-//   - The purchase's case: purchase.go takes the terms from it, register.go compares registered terms with it, and
-//     from_case.go builds the entries that its answers make.
-//   - Open data in the Open Contracting Data Standard: release*.go.
-//   - Input and output: schedule.go imports milestones from a spreadsheet, text.go describes entries in Chinese, and
-//     store.go declares the [Store].
-//
-// # Packages below this folder
-//
-// Package ocdstest checks the open data against that standard in tests.
+// Begin with [Terms] and [Entry], which are stored. [Fold] computes a book from its entries, and [Book.Add] appends one
+// that the type checker has examined. [Book.Obligations] derives what the buyer still has to do, [Book.ForCase] what
+// the purchase's case reads, and [Releases] the open data, which package ocdstest checks in tests.
 package contracts

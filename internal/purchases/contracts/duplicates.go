@@ -39,9 +39,9 @@ func (b *Book) paymentsWithVoucher(e Entry, year int) (found []Payment) {
 }
 
 // checkVoucher refuses a payment or a return whose voucher the book already has.
-func (b *Book) checkVoucher(e Entry) error {
-	if found := b.paymentsWithVoucher(e, anyYear); len(found) > 0 {
-		return b.duplicateVoucherError(found[0])
+func (ch checker) checkVoucher(e Entry) error {
+	if found := ch.paymentsWithVoucher(e, anyYear); len(found) > 0 {
+		return ch.duplicateVoucherError(found[0])
 	}
 	return nil
 }

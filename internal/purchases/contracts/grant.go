@@ -37,16 +37,16 @@ func (b *Book) applySettlement(seq int, s Settlement) {
 	}
 }
 
-func (b *Book) checkSettlement(s Settlement, today calendar.Date) error {
+func (ch checker) checkSettlement(s Settlement) error {
 	switch {
-	case b.Channel != rules.Grant:
+	case ch.Channel != rules.Grant:
 		return conflictf(CodeEntry, "购买服务按成交价支付，无需结算。")
-	case b.closing != nil:
+	case ch.closing != nil:
 		return conflictf(CodeTwice, "资助已结算。登记有误的，请先冲销该笔记录。")
-	case s.Spent < 0 || s.Spent > b.Price:
-		return invalidf(CodeAbove, "认定的支出须在 0 至协议金额 %s 元之间。", rules.Yuan(b.Price))
+	case s.Spent < 0 || s.Spent > ch.Price:
+		return invalidf(CodeAbove, "认定的支出须在 0 至协议金额 %s 元之间。", rules.Yuan(ch.Price))
 	case isBlank(s.Text):
 		return invalidf(CodeEntry, "请写明票据核对人及核减内容。")
 	}
-	return b.checkDayOfService(s.Day, today)
+	return ch.checkDayOfService(s.Day)
 }

@@ -14,20 +14,20 @@ import (
 // An entry that has one is reported to the head and listed for auditors: see Book.WarnedPayment.
 
 // findIrregularities returns the rules that a valid entry, which is about to be added, has broken by its day.
-func (b *Book) findIrregularities(e Entry) procedure.Findings {
+func (ch checker) findIrregularities(e Entry) procedure.Findings {
 	switch {
 	case e.Acceptance != nil:
-		return b.findAcceptanceBeforeStart(*e.Acceptance)
+		return ch.findAcceptanceBeforeStart(*e.Acceptance)
 	case e.Payment != nil:
-		return b.findEarlyPayment(e)
+		return ch.findEarlyPayment(e)
 	case e.Supplement != nil:
-		return b.findLateSupplement(*e.Supplement)
+		return ch.findLateSupplement(*e.Supplement)
 	case e.Settlement != nil:
-		return b.findSettlementBeforeAcceptance(*e.Settlement)
+		return ch.findSettlementBeforeAcceptance(*e.Settlement)
 	case e.Termination != nil:
-		return b.findWorkAfterTermination(e.Termination.Day)
+		return ch.findWorkAfterTermination(e.Termination.Day)
 	case e.Return != nil:
-		return b.findEarlyReturn(*e.Return)
+		return ch.findEarlyReturn(*e.Return)
 	}
 	return nil
 }
@@ -55,12 +55,12 @@ func (b *Book) BrokeLimit() bool {
 }
 
 // findAcceptanceBeforeStart finds an acceptance before the term, or before the signing of its supplement.
-func (b *Book) findAcceptanceBeforeStart(a Acceptance) (found procedure.Findings) {
-	if from, _ := b.termDays(); a.Day.Before(from) {
+func (ch checker) findAcceptanceBeforeStart(a Acceptance) (found procedure.Findings) {
+	if from, _ := ch.termDays(); a.Day.Before(from) {
 		found.Irregular(CodeDay, "day", "验收日期%s早于合同约定的服务开始日期%s", a.Day.Long(), from.Long())
 	}
 
-	added := b.Entries[b.Stages[a.Milestone-1].seq-1].Supplement
+	added := ch.Entries[ch.Stages[a.Milestone-1].seq-1].Supplement
 	if added != nil && a.Day.Before(added.Signed) {
 		found.Irregular(CodeDay, "day", "验收日期%s早于补充合同签订日期%s", a.Day.Long(), added.Signed.Long())
 	}
@@ -68,48 +68,48 @@ func (b *Book) findAcceptanceBeforeStart(a Acceptance) (found procedure.Findings
 }
 
 // findEarlyPayment finds a payment before the signing, before a grant's settlement, or before the acceptance.
-func (b *Book) findEarlyPayment(e Entry) (found procedure.Findings) {
+func (ch checker) findEarlyPayment(e Entry) (found procedure.Findings) {
 	p := *e.Payment
-	if p.Day.Before(b.Signed) {
-		found.Irregular(CodeDay, "day", "支付日期%s早于合同签订日期%s", p.Day.Long(), b.Signed.Long())
+	if p.Day.Before(ch.Signed) {
+		found.Irregular(CodeDay, "day", "支付日期%s早于合同签订日期%s", p.Day.Long(), ch.Signed.Long())
 	}
 
-	s := b.Stages[p.Milestone-1]
+	s := ch.Stages[p.Milestone-1]
 	switch {
-	case b.Channel == rules.Grant && b.closing != nil:
-		if p.Day.Before(b.closing.day) {
-			found.Irregular(CodeDay, "day", "支付日期%s早于结算日期%s", p.Day.Long(), b.closing.day.Long())
+	case ch.Channel == rules.Grant && ch.closing != nil:
+		if p.Day.Before(ch.closing.day) {
+			found.Irregular(CodeDay, "day", "支付日期%s早于结算日期%s", p.Day.Long(), ch.closing.day.Long())
 		}
 	case s.Advance || p.Fen > s.Accepted-s.Paid: // an entry of money already paid names its excess itself
 	default:
-		if day, isEarly := b.findDayPaidUnaccepted(p); isEarly {
+		if day, isEarly := ch.findDayPaidUnaccepted(p); isEarly {
 			found.Irregular(CodeDay, "day", "支付早于验收：截至%s，“%s”仅验收 %s 元%s", day.Long(), s.Name,
-				rules.Yuan(b.acceptedBy(p.Milestone, day)), b.cite("政府采购法实施条例第四十五条、第五十一条"))
+				rules.Yuan(ch.acceptedBy(p.Milestone, day)), ch.cite("政府采购法实施条例第四十五条、第五十一条"))
 		}
 	}
 	return found
 }
 
 // findDayPaidUnaccepted returns a day by which, with p, more was paid for its milestone than accepted.
-func (b *Book) findDayPaidUnaccepted(p Payment) (calendar.Date, bool) {
+func (ch checker) findDayPaidUnaccepted(p Payment) (calendar.Date, bool) {
 	days := []calendar.Date{p.Day}
-	for _, e := range b.EntriesInForce() {
+	for _, e := range ch.EntriesInForce() {
 		if e.Payment != nil && e.Payment.Milestone == p.Milestone && e.Payment.Day.After(p.Day) {
 			days = append(days, e.Payment.Day)
 		}
 	}
 
 	return slicex.Find(days, func(day calendar.Date) bool {
-		return b.paidBy(p.Milestone, day)+p.Fen > b.acceptedBy(p.Milestone, day)
+		return ch.paidBy(p.Milestone, day)+p.Fen > ch.acceptedBy(p.Milestone, day)
 	})
 }
 
 // findLateSupplement finds a supplement that was signed after the contract's end, or after its own work.
-func (b *Book) findLateSupplement(s Supplement) (found procedure.Findings) {
-	switch _, until := b.termDays(); {
+func (ch checker) findLateSupplement(s Supplement) (found procedure.Findings) {
+	switch _, until := ch.termDays(); {
 	case s.Signed.After(until):
 		found.Irregular(CodeDay, "signed", "补充合同于%s签订，原合同已于%s到期%s",
-			s.Signed.Long(), until.Long(), b.cite("政府采购法第四十九条：在合同履行中"))
+			s.Signed.Long(), until.Long(), ch.cite("政府采购法第四十九条：在合同履行中"))
 	case s.Milestone.Due.Before(s.Signed):
 		found.Irregular(CodeDay, "signed", "补充服务于%s完成，补充合同于%s签订，属于先服务、后补合同",
 			s.Milestone.Due.Long(), s.Signed.Long())
@@ -117,8 +117,8 @@ func (b *Book) findLateSupplement(s Supplement) (found procedure.Findings) {
 	return found
 }
 
-func (b *Book) findSettlementBeforeAcceptance(s Settlement) (found procedure.Findings) {
-	for _, e := range b.EntriesInForce() {
+func (ch checker) findSettlementBeforeAcceptance(s Settlement) (found procedure.Findings) {
+	for _, e := range ch.EntriesInForce() {
 		if e.Acceptance != nil && s.Day.Before(e.Acceptance.Day) {
 			found.Irregular(CodeDay, "day", "结算日期%s早于第 %d 笔验收的日期", s.Day.Long(), e.Seq)
 		}
@@ -128,15 +128,15 @@ func (b *Book) findSettlementBeforeAcceptance(s Settlement) (found procedure.Fin
 
 // findWorkAfterTermination finds accepted work that began after the day of a termination, or that was accepted in full
 // although it was due later. The acceptance itself may come later.
-func (b *Book) findWorkAfterTermination(day calendar.Date) (found procedure.Findings) {
-	for i, s := range b.Stages {
+func (ch checker) findWorkAfterTermination(day calendar.Date) (found procedure.Findings) {
+	for i, s := range ch.Stages {
 		if s.Advance || !slices.ContainsFunc(s.Items, func(item ItemState) bool { return item.statedValue() > 0 }) {
 			continue
 		}
 
 		taken := s.sumTaken()
-		switch start := b.findFirstDay(s); {
-		case day.Before(s.Due) && taken == s.Sum() && b.acceptedBy(i+1, day) < taken:
+		switch start := ch.findFirstDay(s); {
+		case day.Before(s.Due) && taken == s.Sum() && ch.acceptedBy(i+1, day) < taken:
 			found.Irregular(CodeDay, "day", "合同于%s解除，%s期满的“%s”仍全额验收，请核实解除后是否继续提供了服务",
 				day.Long(), s.Due.Long(), s.Name)
 		case day.Before(start):
@@ -163,8 +163,8 @@ func (b *Book) findFirstDay(s Stage) calendar.Date {
 }
 
 // findEarlyReturn finds a repayment before the termination. The surplus of a grant may come back before it is settled.
-func (b *Book) findEarlyReturn(r Return) (found procedure.Findings) {
-	if t := b.Termination(); t != nil && r.Day.Before(t.Day) {
+func (ch checker) findEarlyReturn(r Return) (found procedure.Findings) {
+	if t := ch.Termination(); t != nil && r.Day.Before(t.Day) {
 		found.Irregular(CodeDay, "day", "退回日期%s早于合同解除日期%s", r.Day.Long(), t.Day.Long())
 	}
 	return found

@@ -186,19 +186,19 @@ func (b *Book) judgeWorkDay(e Entry, milestone int, was Stage) {
 }
 
 // earlierAcceptanceDoubts warns of work that is timely only by the day of its acceptance e.
-func (b *Book) earlierAcceptanceDoubts(e Entry) (found procedure.Findings) {
+func (ch checker) earlierAcceptanceDoubts(e Entry) (found procedure.Findings) {
 	a := e.Acceptance
-	s := b.Stages[a.Milestone-1]
+	s := ch.Stages[a.Milestone-1]
 	stated := slicex.First(e.AcceptBy, func(day AcceptanceDay) bool { return day.Due == s.Due })
-	last := cmp.Or(b.acceptBy[s.Due], stated.Last, s.Due)
+	last := cmp.Or(ch.acceptBy[s.Due], stated.Last, s.Due)
 	wasEnteredInTime := func(o Entry) bool {
 		return o.Acceptance != nil &&
 			o.Acceptance.Milestone == a.Milestone &&
-			b.Undone(o.Seq) &&
+			ch.Undone(o.Seq) &&
 			!calendar.DateOf(o.At).After(last)
 	}
 	isDatedBack := calendar.DateOf(e.At).After(last) && !a.Day.After(last)
-	if isDatedBack && b.judgesAcceptances() && !slices.ContainsFunc(b.Entries, wasEnteredInTime) {
+	if isDatedBack && ch.judgesAcceptances() && !slices.ContainsFunc(ch.Entries, wasEnteredInTime) {
 		found.Doubt(CodeDay, "day", "验收期限%s届满后补登，所填验收日期为%s，请对照验收书核对",
 			last.Long(), a.Day.Long())
 	}
@@ -206,14 +206,14 @@ func (b *Book) earlierAcceptanceDoubts(e Entry) (found procedure.Findings) {
 }
 
 // earlierDayDoubts warns of a payment that is timely only by the day which its entry names.
-func (b *Book) earlierDayDoubts(e Entry) []procedure.Finding {
+func (ch checker) earlierDayDoubts(e Entry) []procedure.Finding {
 	p := e.Payment
-	day := b.Stages[p.Milestone-1].PayBy
+	day := ch.Stages[p.Milestone-1].PayBy
 	wasEnteredInTime := func(o Entry) bool {
 		return o.Payment != nil && o.Payment.Day == p.Day && !calendar.DateOf(o.At).After(day)
 	}
 	isDatedBack := calendar.DateOf(e.At).After(day) && !p.Day.After(day)
-	if !isDatedBack || slices.ContainsFunc(b.Entries, wasEnteredInTime) {
+	if !isDatedBack || slices.ContainsFunc(ch.Entries, wasEnteredInTime) {
 		return nil
 	}
 	text := fmt.Sprintf("付款期限%s届满后补登，所填支付日期为%s，请对照付款凭证核对", day.Long(), p.Day.Long())

@@ -171,7 +171,7 @@ func TestAPaymentKeepsItsDay(t *testing.T) {
 		assert.Equal(t, test.awaits, s.Review, name)
 		if test.awaits {
 			awaited := slicex.First(entries, func(e Entry) bool { return b.AwaitsReview(e.Seq) })
-			assert.ErrorContains(t, b.checkReview(Entry{
+			assert.ErrorContains(t, checker{Book: b}.checkReview(Entry{
 				Review: &Review{Seq: awaited.Seq, Approved: true},
 			}), "街道负责人或区政府办", name)
 		}

@@ -35,16 +35,16 @@ func (r Reduction) concerns(milestone int) bool {
 
 // checkReduction refuses a reduction of a grant, of accepted work, by more than an item's price, or of
 // all that is left.
-func (b *Book) checkReduction(r Reduction, today calendar.Date) error {
+func (ch checker) checkReduction(r Reduction) error {
 	switch {
-	case b.Channel == rules.Grant:
+	case ch.Channel == rules.Grant:
 		return conflictf(CodeEntry, "资助项目未全部实施的，在结算时核减。")
 	case isBlank(r.Why) || len(r.Cuts) == 0:
 		return invalidf(CodeEntry, "请填写核减金额，并写明核减内容及双方签订的协议。")
 	}
 
 	for i, c := range r.Cuts {
-		s, err := b.stageAt(c.Milestone)
+		s, err := ch.stageAt(c.Milestone)
 		if err != nil {
 			return err
 		}
@@ -60,10 +60,10 @@ func (b *Book) checkReduction(r Reduction, today calendar.Date) error {
 		}
 	}
 
-	if r.Sum() == b.sumOpenPrices() {
+	if r.Sum() == ch.sumOpenPrices() {
 		return conflictf(CodeAbove, "剩余服务均不再履行的，请点击「解除合同」，事由选择「双方协商一致」。")
 	}
-	return b.checkDaySinceSigning(r.Signed, today)
+	return ch.checkDaySinceSigning(r.Signed)
 }
 
 // sumOpenPrices returns the full price of the items that await acceptance.

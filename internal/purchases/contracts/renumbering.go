@@ -11,9 +11,9 @@ type Renumbering struct {
 // maxNumberRunes is the greatest length of a contract's number.
 const maxNumberRunes = 60
 
-func (b *Book) checkRenumbering(r Renumbering) error {
+func (ch checker) checkRenumbering(r Renumbering) error {
 	switch {
-	case isBlank(r.Number) || utf8.RuneCountInString(r.Number) > maxNumberRunes || r.Number == b.Number:
+	case isBlank(r.Number) || utf8.RuneCountInString(r.Number) > maxNumberRunes || r.Number == ch.Number:
 		return invalidf(CodeEntry, "请填写正确的合同编号，最多 %d 字，且须与现编号不同。", maxNumberRunes)
 	case isBlank(r.Why):
 		return invalidf(CodeEntry, "请写明更正原因。")

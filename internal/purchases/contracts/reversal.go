@@ -61,8 +61,8 @@ func (b *Book) isInFinalSum(e Entry) bool {
 
 // checkUndo refuses a reversal without a reason, or of an entry on which the final sum, a later entry
 // or a payment depends.
-func (b *Book) checkUndo(u Undo) error {
-	if !b.Undoable(u.Seq) {
+func (ch checker) checkUndo(u Undo) error {
+	if !ch.Undoable(u.Seq) {
 		return invalidf(CodeEntry,
 			"第 %d 笔无法冲销：该记录不存在、已冲销，或属于冲销、复核记录。合同登记有误的，请点击「作废登记」。", u.Seq)
 	}
@@ -70,28 +70,28 @@ func (b *Book) checkUndo(u Undo) error {
 		return invalidf(CodeEntry, "请写明冲销原因。")
 	}
 
-	e := b.Entries[u.Seq-1]
-	if b.isInFinalSum(e) {
-		closing := b.Entries[b.closing.seq-1]
+	e := ch.Entries[u.Seq-1]
+	if ch.isInFinalSum(e) {
+		closing := ch.Entries[ch.closing.seq-1]
 		return conflictf(CodeEntry,
 			"第 %d 笔%s依据本笔记录计算，请先将其冲销。办件已确认解除或已按结算结清的，不得再冲销。",
 			closing.Seq, closing.What())
 	}
 
-	for _, later := range slices.Backward(b.EntriesInForce()) {
-		if later.Seq > e.Seq && b.dependsOn(later, e) {
+	for _, later := range slices.Backward(ch.EntriesInForce()) {
+		if later.Seq > e.Seq && ch.dependsOn(later, e) {
 			return conflictf(CodeEntry, "第 %d 笔%s依据本笔记录登记。请先冲销第 %d 笔，改正后重新登记。",
 				later.Seq, later.What(), later.Seq)
 		}
 	}
 
-	after, err := Fold(append(slices.Clone(b.Entries), Entry{Seq: len(b.Entries) + 1, Undo: &u}))
+	after, err := Fold(append(slices.Clone(ch.Entries), Entry{Seq: len(ch.Entries) + 1, Undo: &u}))
 	switch {
 	case err != nil:
 		return err
 	case e.Acceptance != nil:
 		return after.checkPaidWithinAccepted(e.Acceptance.Milestone)
-	case e.Fund != nil && !b.AwaitsReview(e.Seq) && after.isOverdrawn():
+	case e.Fund != nil && !ch.AwaitsReview(e.Seq) && after.isOverdrawn():
 		return conflictf(CodeBudget, "该笔预算已用于支付。请先登记正确的预算并经复核，或冲销相关支付记录。")
 	}
 

@@ -16,30 +16,30 @@ func (b *Book) IsAuthor(seq int, who procedure.Actor) bool {
 
 // checkReview refuses a review of an entry that awaits none, a review by the entry's author, and a rejection
 // without a reason.
-func (b *Book) checkReview(e Entry) error {
+func (ch checker) checkReview(e Entry) error {
 	r := e.Review
-	if !b.AwaitsReview(r.Seq) {
+	if !ch.AwaitsReview(r.Seq) {
 		return conflictf(CodeEntry, "第 %d 笔记录无需复核，或已复核、已冲销。请刷新页面。", r.Seq)
 	}
 
-	returned := b.findConfirmedReturn(e)
-	switch debt := b.Entries[r.Seq-1].WriteOff; {
-	case b.Entries[r.Seq-1].BankReturn != nil && b.IsAuthor(r.Seq, e.By):
+	returned := ch.findConfirmedReturn(e)
+	switch debt := ch.Entries[r.Seq-1].WriteOff; {
+	case ch.Entries[r.Seq-1].BankReturn != nil && ch.IsAuthor(r.Seq, e.By):
 		return conflictf(CodeSecond, "退票须由登记人以外的人员复核，请街道负责人或区政府办办理。")
 	case returned != nil:
-		return b.checkNothingRecovered(returned.Seq)
-	case b.ConcernsAlreadyPaid(r.Seq) && b.IsAuthor(r.Seq, e.By):
+		return ch.checkNothingRecovered(returned.Seq)
+	case ch.ConcernsAlreadyPaid(r.Seq) && ch.IsAuthor(r.Seq, e.By):
 		return conflictf(CodeSecond, "已付款补登及其冲销须由登记人以外的人员复核：%s。", Confirmers)
-	case b.IsAgreement(r.Seq) && b.Entries[r.Seq-1].By.User == e.By.User:
+	case ch.IsAgreement(r.Seq) && ch.Entries[r.Seq-1].By.User == e.By.User:
 		return conflictf(CodeSecond, "合同和补充合同须由登记人以外的人员复核：%s。", Confirmers)
-	case b.Postpones(r.Seq) && b.Entries[r.Seq-1].By.User == e.By.User:
+	case ch.Postpones(r.Seq) && ch.Entries[r.Seq-1].By.User == e.By.User:
 		return conflictf(CodeSecond, "付款期限须由登记人以外的人员复核，请街道负责人或区政府办办理。")
-	case debt != nil && b.Entries[r.Seq-1].By.User == e.By.User:
+	case debt != nil && ch.Entries[r.Seq-1].By.User == e.By.User:
 		return conflictf(CodeSecond, "%s须由登记人以外的人员复核，请街道负责人或区政府办办理。", debt.title())
-	case debt != nil && r.Approved && debt.Fen > b.Overpayment():
+	case debt != nil && r.Approved && debt.Fen > ch.Overpayment():
 		return conflictf(CodeAbove, "登记后另有款项收回，当前未收回金额仅 %s 元。请选择不同意，由经办人重新登记。",
-			rules.Yuan(b.Overpayment()))
-	case b.Entries[r.Seq-1].By.User == e.By.User:
+			rules.Yuan(ch.Overpayment()))
+	case ch.Entries[r.Seq-1].By.User == e.By.User:
 		return conflictf(CodeSecond,
 			"增加的预算须由他人复核，请街道负责人或社区办其他人员办理。登记有误的，可自行冲销。")
 	case !r.Approved && isBlank(r.Why):

@@ -130,18 +130,18 @@ func (b *Book) LastReducedMilestone() (place int) {
 	return place
 }
 
-func (b *Book) checkTermination(t Termination, today calendar.Date) error {
-	accepted, advances := b.sumAcceptedAndAdvances()
-	earned, isExact := b.EarnedAdvance()
+func (ch checker) checkTermination(t Termination) error {
+	accepted, advances := ch.sumAcceptedAndAdvances()
+	earned, isExact := ch.EarnedAdvance()
 	switch {
-	case b.Channel == rules.Grant:
+	case ch.Channel == rules.Grant:
 		return conflictf(CodeEntry, "资助协议提前终止的，请登记结算。")
-	case b.Termination() != nil:
+	case ch.Termination() != nil:
 		return conflictf(CodeTwice, "合同已解除。")
-	case !b.Terminable() && (t.Ground != Annulled || b.Case == ""):
+	case !ch.Terminable() && (t.Ground != Annulled || ch.Case == ""):
 		// A contract that its case has annulled can be terminated even now, so that the next one can be registered.
 		return conflictf(CodeEntry, "全部服务已验收，无可解除的部分，请按验收结果支付。")
-	case b.IsAllJudged() && t.Ground != Annulled && t.Day.After(b.Stages[b.LastReducedMilestone()-1].Due):
+	case ch.IsAllJudged() && t.Ground != Annulled && t.Day.After(ch.Stages[ch.LastReducedMilestone()-1].Due):
 		return invalidf(CodeDay,
 			"截至该日服务已期满并验收，无可解除的部分。请核对解除文书；不属于提前解除的，按验收结果支付。")
 	case t.Ground.Title() == "" || isBlank(t.Why):
@@ -150,7 +150,7 @@ func (b *Book) checkTermination(t Termination, today calendar.Date) error {
 		return invalidf(CodeAbove, "此前减价验收的金额不含预付款，请按合同填写预付款中属于已验收服务的价款，没有的填 0。")
 	case *t.Earned < 0 || *t.Earned > advances:
 		return invalidf(CodeAbove, "抵作价款的预付款须在 0 至约定的预付款 %s 元之间。", rules.Yuan(advances))
-	case *t.Earned < earned && b.statesShares():
+	case *t.Earned < earned && ch.statesShares():
 		return invalidf(CodeAbove,
 			"已验收的各期已从预付款中扣回 %s 元并计入价款，抵作价款的预付款不得少于该金额。",
 			rules.Yuan(earned))
@@ -163,7 +163,7 @@ func (b *Book) checkTermination(t Termination, today calendar.Date) error {
 			"尚未验收任何服务，预付款须全部退回。已部分履行的，请先逐项验收，减价接收（民法典第五百六十六条）。")
 	}
 
-	return b.checkDaySinceSigning(t.Day, today)
+	return ch.checkDaySinceSigning(t.Day)
 }
 
 // withEarned returns t with the computed share of the advance if it states none. The share stays absent if the book

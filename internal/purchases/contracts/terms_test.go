@@ -99,7 +99,10 @@ func TestARefusedTermNamesTheLocalRule(t *testing.T) {
 	dear := care(t)
 	l.Local = rules.Sources{"term": {Article: "示例办法第三条"}}
 	long.Term.Until, dear.Budget = "2027-12-01", 1
-	register := func(terms Terms) error { return (&Book{}).checkEntry(Entry{Agreed: &terms}, l, terms.Signed) }
+	register := func(terms Terms) error {
+		ch := checker{Book: &Book{}, limits: l, today: terms.Signed}
+		return ch.checkEntry(Entry{Agreed: &terms})
+	}
 	require.ErrorContains(t, register(long), "示例办法")
 	require.NotContains(t, register(dear).Error(), "示例办法")
 }

@@ -62,25 +62,25 @@ func (b *Book) WarnedPayment(id string, e Entry) *record.WarnedPayment {
 
 // reversalDoubts warns if a person reverses a payment or the refund of a deposit, because the same money can then go
 // out again. The reversal of money already paid has its own finding.
-func (b *Book) reversalDoubts(e Entry) (found procedure.Findings) {
-	switch former := b.Subject(e); {
+func (ch checker) reversalDoubts(e Entry) (found procedure.Findings) {
+	switch former := ch.Subject(e); {
 	case e.By == procedure.SystemEngine, former.AlreadyPaid:
 	case former.Payment != nil:
 		found.Doubt(CodeReversed, "", "第 %d 笔支付 %s 元（凭证 %s）被冲销，请向财务核实是否确未支付",
 			former.Seq, rules.Yuan(former.Payment.Fen), former.Payment.Voucher)
 	case former.Refund != nil:
 		found.Doubt(CodeReversed, "", "第 %d 笔退还%s %s 元被冲销，请向财务核实是否确未退还",
-			former.Seq, former.Refund.Kind.Title(), rules.Yuan(b.sumRefunded(*former.Refund)))
+			former.Seq, former.Refund.Kind.Title(), rules.Yuan(ch.sumRefunded(*former.Refund)))
 	}
 	return found
 }
 
 // debtDoubts warns if the provider has less to pay back in next, the book with the entry e, and no second person has
 // decided that. A repayment does this, and so can the reversal of a termination or a settlement.
-func (b *Book) debtDoubts(e Entry, next *Book) (found procedure.Findings) {
-	if b.sumExcess() > next.sumExcess() && e.Review == nil && e.By != procedure.SystemEngine {
+func (ch checker) debtDoubts(e Entry, next *Book) (found procedure.Findings) {
+	if ch.sumExcess() > next.sumExcess() && e.Review == nil && e.By != procedure.SystemEngine {
 		found.Doubt(CodeDebtLowered, "", "应退回的%s减少 %s 元，请核对银行到账记录或减少的依据",
-			b.surplusName(), rules.Yuan(b.sumExcess()-next.sumExcess()))
+			ch.surplusName(), rules.Yuan(ch.sumExcess()-next.sumExcess()))
 	}
 	return found
 }
@@ -99,9 +99,9 @@ func (b *Book) ListReviewers(milestone int) (reviewers []procedure.Actor) {
 
 // overrulingDoubts warns if the acceptance e grants more than a colleague's, which somebody other than that
 // colleague has reversed.
-func (b *Book) overrulingDoubts(e Entry) (found procedure.Findings) {
-	for _, undo := range b.Entries {
-		former := b.Subject(undo)
+func (ch checker) overrulingDoubts(e Entry) (found procedure.Findings) {
+	for _, undo := range ch.Entries {
+		former := ch.Subject(undo)
 		isOverruled := undo.Undo != nil && former.By.User != undo.By.User && former.By.User != e.By.User
 		if isOverruled && former.Acceptance != nil && e.Acceptance.grantsMoreThan(*former.Acceptance) {
 			found.Doubt(CodeAbove, "items", "%s登记的验收（第 %d 笔）被冲销，本次验收的金额更高，请在支付前核对",

@@ -40,23 +40,23 @@ func (b *Book) WrittenOff() int64 {
 }
 
 // checkWriteOff refuses a write-off without a reason, of more than must come back, or while another awaits its review.
-func (b *Book) checkWriteOff(w WriteOff, today calendar.Date) error {
-	if slices.ContainsFunc(b.Entries, func(e Entry) bool { return e.WriteOff != nil && b.AwaitsReview(e.Seq) }) {
+func (ch checker) checkWriteOff(w WriteOff) error {
+	if slices.ContainsFunc(ch.Entries, func(e Entry) bool { return e.WriteOff != nil && ch.AwaitsReview(e.Seq) }) {
 		return conflictf(CodeTwice, "已有一笔核销或转追偿记录待复核。登记有误的，请先冲销。")
 	}
-	if back := b.Overpayment(); w.Fen < 1 || w.Fen > back {
+	if back := ch.Overpayment(); w.Fen < 1 || w.Fen > back {
 		return conflictf(CodeAbove, "%s的金额须大于 0，且不得超过尚未收回的 %s 元。", w.title(), rules.Yuan(back))
 	}
 	if !isReason(w.Why) {
 		return invalidf(CodeEntry, "请写明催收情况、无法收回的原因及所依据的会议或文件。")
 	}
-	return b.checkDaySinceSigning(w.Day, today)
+	return ch.checkDaySinceSigning(w.Day)
 }
 
 // writeOffDoubts warns of each deposit that is still to be returned to the provider whose debt is written off.
-func (b *Book) writeOffDoubts() (found procedure.Findings) {
-	for _, bond := range b.Bonds {
-		if b.Returned(bond.Kind).IsZero() {
+func (ch checker) writeOffDoubts() (found procedure.Findings) {
+	for _, bond := range ch.Bonds {
+		if ch.Returned(bond.Kind).IsZero() {
 			found.Doubt(CodeAbove, "fen", "该单位尚有保证金 %s 元未退还，请先核对能否按合同扣留",
 				rules.Yuan(bond.Fen))
 		}

@@ -119,7 +119,7 @@ func (ch *checker) checkAgencyMandate() {
 func (ch *checker) blockAgencyAsQualifiedBidder() {
 	a := ch.form.Agency
 	if slices.ContainsFunc(ch.form.Bidders, func(b Bidder) bool {
-		return b.Passed && a.isPartOfBidder(ch.withOnlineOffer(b))
+		return b.Passed && a.isPartOfBidder(ch.bids().withOnlineOffer(b))
 	}) {
 		ch.Block("purchase.agency", "bidders", "%s是本项目的代理机构，不得同时作为供应商，其资格审查不得通过", a.Name)
 	}

@@ -62,7 +62,7 @@ func (ch *checker) checkTotals() bool {
 
 	before := len(ch.Findings)
 	for i, o := range f.Offers {
-		if total := purchases.ParseHundredths(o.Total); !o.Void && (total < 0 || total > fullMarks) {
+		if total := purchases.ParseHundredths(o.Total); !o.Void && (total < 0 || total > FullMarks) {
 			ch.Block(code, CellPath("offers", i, "total"), "请填写%s的总分：0 至 100 分，最多两位小数", f.offerLabel(o))
 		}
 	}

@@ -1,15 +1,6 @@
 package purchase
 
-import (
-	"regexp"
-	"slices"
-	"strings"
-
-	"gongzhi/internal/procedure"
-)
-
-// This file scans the texts of a purchase for conditions that unfairly exclude suppliers, such as admitting only
-// local firms. The code calls such a condition a barrier.
+import "regexp"
 
 // clause is the part of a pattern that stays within one clause of a sentence.
 const clause = `[^，。；,;\n]`
@@ -58,48 +49,18 @@ var barriers = []struct {
 	{"指定品牌或者供应商", regexp.MustCompile(`指定的?(?:品牌|商标|供应商|厂家)`)},
 }
 
-// findBarriers returns a warning for each kind of barrier in the need, the qualifications, the factors and
-// the last correction.
-func (f Form) findBarriers() (found procedure.Findings) {
-	scan := func(field, where, text string) {
-		for _, b := range barriers {
-			if words := b.wording.FindString(strings.ReplaceAll(text, " ", "")); words != "" {
-				found.Warn("purchase.barrier", field,
-					"%s中的“%s”可能属于%s，会排斥其他供应商。与履行合同无关的，请删除（%s第二十条）",
-					where, words, b.what, lawDetail)
-			}
+// Match is a passage of a text that may be a barrier.
+type Match struct {
+	What  string // the kind of barrier, in Chinese
+	Words string
+}
+
+// Find returns the first passage of each kind of barrier in a text.
+func Find(text string) (found []Match) {
+	for _, b := range barriers {
+		if words := b.wording.FindString(text); words != "" {
+			found = append(found, Match{What: b.what, Words: words})
 		}
 	}
-
-	scan("need", "需求", f.Need)
-	scan("qualifications", "资格要求", f.Qualifications)
-	for _, lot := range f.Lots {
-		scan("lots", "采购包的需求", lot.Need)
-	}
-
-	for _, c := range f.Criteria {
-		scan("criteria", "评审因素", c.Name+"\n"+c.Standard)
-	}
-	scan("change", "澄清、修改的内容", f.Change)
 	return found
-}
-
-// doubtUnreviewedBarriers reports each barrier (a condition that may keep suppliers out) that the form adds. It is
-// recorded as a doubt if the answer publishes it without a review, and is only a warning if a review follows.
-func (ch *checker) doubtUnreviewedBarriers() {
-	known := ch.Stored.findBarriers()
-	isReviewed := ch.form.findLapse(Invitation.Name, ch.Stored).Reviews
-	for _, barrier := range ch.form.findBarriers() {
-		if !slices.Contains(known, barrier) {
-			barrier.Doubt = !isReviewed
-			ch.Findings = append(ch.Findings, barrier)
-		}
-	}
-}
-
-// checkLateBarriers runs doubtUnreviewedBarriers at a stage that may enter scoring rules without a review.
-func (ch *checker) checkLateBarriers() {
-	if ch.form.Has(LateScoring) {
-		ch.doubtUnreviewedBarriers()
-	}
 }

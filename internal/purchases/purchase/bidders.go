@@ -187,7 +187,7 @@ func (ch *checker) checkOpening() {
 
 	ch.checkSoleSupplier("bidders", form.countQualified(), "仅为已公示的供应商勾选「通过资格审查」")
 	ch.checkNumberOfBidders(isUnexamined)
-	if ch.areOffersWithheld() && !form.hasTooFewToOpen(ch.rule) {
+	if ch.bids().areOffersWithheld() && !form.hasTooFewToOpen(ch.rule) {
 		ch.Warn(codeUnopened, "bidders", "网上递交的文件尚未开启。需查阅文件后再审查资格的，请先在办件页办理「%s」",
 			Count.Title)
 	}
@@ -205,7 +205,7 @@ func (ch *checker) checkOpenedBidder(i int, isUnexamined bool) {
 	}
 
 	name := ch.nameIncompleteRow(i, bidder.Name)
-	if form.Channel == rules.Tender && bidder.Passed && bidder.Price == 0 && !ch.hasOnlineOffer(bidder) {
+	if form.Channel == rules.Tender && bidder.Passed && bidder.Price == 0 && !ch.bids().hasOnlineOffer(bidder) {
 		ch.Block("purchase.price_unrecorded", "bidders",
 			"请登记开标时宣布的%s的报价，否则评审时无法核对（%s第四十一条、第四十二条）", name, lawTender)
 	}
@@ -215,7 +215,7 @@ func (ch *checker) checkOpenedBidder(i int, isUnexamined bool) {
 	}
 
 	isKept := slices.ContainsFunc(ch.Stored.Bidders, func(old Bidder) bool { return reflect.DeepEqual(old, bidder) })
-	if isKept && bidder.Price > 0 && !ch.IsRecheck && !ch.hasOnlineOffer(bidder) {
+	if isKept && bidder.Price > 0 && !ch.IsRecheck && !ch.bids().hasOnlineOffer(bidder) {
 		ch.Doubt("purchase.bidder_kept", "bidders",
 			"第 %d 项与上次开标的登记内容完全相同，且本次未在网上递交文件。如也未递交纸质文件，请移除", i+1)
 	}
@@ -237,7 +237,7 @@ func (ch *checker) checkOpenedBidder(i int, isUnexamined bool) {
 func (ch *checker) compareWithOnlineOffer(bidder Bidder) (at int, found bool) {
 	if at, found = ch.findOnlineOffer("bidders", bidder.firm()); found {
 		sealed := ch.Offered[at].Fen
-		if bidder.Price != 0 && bidder.Price != sealed && !ch.isSecondBid(bidder, ch.Offered[at]) {
+		if bidder.Price != 0 && bidder.Price != sealed && !ch.bids().isSecondBid(bidder, ch.Offered[at]) {
 			ch.Block("purchase.price", "bidders", "%s在网上递交的报价为 %s 元，请据此登记（%s第四十一条）",
 				bidder.Name, rules.Yuan(sealed), lawTender)
 		}
@@ -263,7 +263,7 @@ func (ch *checker) checkNumberOfBidders(isUnexamined bool) {
 	case len(form.Bidders) == 0:
 		ch.Warn(rules.CodeSuppliers, "bidders",
 			"尚未登记供应商。已收到纸质文件的，请逐家登记；确无供应商递交的，提交后即发布终止公告")
-	case form.hasTooFewToOpen(ch.rule) && len(ch.Offered) > 0 && !ch.areOffersWithheld(): // a count has opened them
+	case form.hasTooFewToOpen(ch.rule) && len(ch.Offered) > 0 && !ch.bids().areOffersWithheld(): // a count has opened them
 		ch.Block("purchase.bidder_left_out", "bidders",
 			"投标文件已开启，请列出全部供应商；清点有误的也须列出，并在未通过原因中写明")
 	case form.hasTooFewToOpen(ch.rule):
@@ -290,7 +290,7 @@ func (ch *checker) checkPublishedSupplier() {
 	f := ch.form
 	for _, b := range f.Bidders {
 		if b.Passed && f.Channel == rules.SoleSource && f.Sole.Supplier != "" &&
-			!f.Sole.firm().Same(ch.withOnlineOffer(b).firm()) {
+			!f.Sole.firm().Same(ch.bids().withOnlineOffer(b).firm()) {
 			ch.Block("purchase.sole_source", "bidders",
 				"公示的唯一供应商为%s，与%s不符。属同一供应商的，请按公示的名称填写；改向其他供应商采购的，请勿勾选「通过资格审查」，重新采购时另行公示",
 				f.Sole.Supplier, b.Name)
@@ -347,17 +347,29 @@ func (ch *checker) receivedBidders() []Bidder {
 	for _, o := range ch.Offered {
 		proposed.form.Bidders = append(proposed.form.Bidders, Bidder{Name: o.Name, Code: o.Code, Price: o.Fen})
 	}
-	if !ch.areOffersWithheld() {
+	if !ch.bids().areOffersWithheld() {
 		proposed.completeBidders()
 	}
 	return append(proposed.form.Bidders,
 		slicex.Map(ch.OnPaper, func(name string) Bidder { return Bidder{Name: name} })...)
 }
 
+// bidReader finds what each bidder of a form has submitted, online or on paper. It adds no findings.
+type bidReader struct {
+	form    Form
+	offered []purchases.OpenedOffer
+	finals  Finals
+}
+
+// bids returns a reader of the form as it is now.
+func (ch *checker) bids() bidReader {
+	return bidReader{form: ch.form, offered: ch.Offered, finals: ch.Finals}
+}
+
 // withOnlineOffer returns b with the credit code and the price of its online offer, if it has one.
-func (ch *checker) withOnlineOffer(b Bidder) Bidder {
-	if at := b.firm().Find(onlineFirms(ch.Offered)); len(at) == 1 && !ch.isSecondBid(b, ch.Offered[at[0]]) {
-		b.Code, b.Price = ch.Offered[at[0]].Code, ch.Offered[at[0]].Fen
+func (r bidReader) withOnlineOffer(b Bidder) Bidder {
+	if at := b.firm().Find(onlineFirms(r.offered)); len(at) == 1 && !r.isSecondBid(b, r.offered[at[0]]) {
+		b.Code, b.Price = r.offered[at[0]].Code, r.offered[at[0]].Fen
 	}
 	return b
 }

@@ -263,7 +263,7 @@ func BriefOfStandings(s purchases.Standings, signs []purchases.Sign, who, price 
 	out.Title = fmt.Sprintf("未参加排名的单位（%d 家）", len(out.Rows))
 	b.AddTable(out)
 	for _, sign := range signs {
-		b.Findings.Warn(CodeSign, "", "%s", describeSign(sign))
+		b.Findings.Warn(CodeSign, "", "%s", DescribeSign(sign))
 	}
 
 	return b

@@ -38,7 +38,7 @@ func (ch *checker) checkCeilingAgainstBudget() {
 // warnOfPriceOverLimit warns of a qualified bidder's price above the limit. At the opening that is no ground to
 // refuse the offer.
 func (ch *checker) warnOfPriceOverLimit(b Bidder) {
-	over := ch.form.overLimitReason(ch.withOnlineOffer(b).Price)
+	over := ch.form.overLimitReason(ch.bids().withOnlineOffer(b).Price)
 	switch {
 	case over == "" || !b.Passed:
 	case priceIsFinal(ch.form.Channel):

@@ -37,7 +37,7 @@ func (ch *checker) checkReportIsComplete() {
 // listOmittedBidders returns the indexes of the qualified bidders that have no offer in the report.
 func (ch *checker) listOmittedBidders() (omitted []int) {
 	for i, b := range ch.form.Bidders {
-		if _, isListed := ch.offerInReport(i); b.Passed && !isListed {
+		if _, isListed := ch.bids().offerInReport(i); b.Passed && !isListed {
 			omitted = append(omitted, i)
 		}
 	}
@@ -61,7 +61,7 @@ func (f Form) hasWithdrawn(b Bidder) bool {
 // blockOmittedBidder blocks the omission of the bidder with the index i, unless it has withdrawn online.
 func (ch *checker) blockOmittedBidder(i int) {
 	f := ch.form
-	if _, hasLeft := ch.finalPriceOf(f.Bidders[i]); hasLeft {
+	if _, hasLeft := ch.bids().finalPriceOf(f.Bidders[i]); hasLeft {
 		return
 	}
 

@@ -17,7 +17,7 @@ import (
 // price was submitted.
 func (ch *checker) deriveEvaluation() (derived map[string]any) {
 	ch.form, derived = completeReport(ch.form, ch.Context)
-	return withText(derived, "final_record", ch.describeFinalPrices())
+	return withText(derived, "final_record", ch.bids().describeFinalPrices())
 }
 
 // checkEvaluation checks the report: the committee, the offers against the opening, and the ranking against the
@@ -116,7 +116,7 @@ func (ch *checker) checkCommittee() {
 	var names []string
 	codes := map[string]string{} // names by credit code
 	for _, b := range f.Bidders {
-		for _, firm := range ch.withOnlineOffer(b).firmAndMembers() {
+		for _, firm := range ch.bids().withOnlineOffer(b).firmAndMembers() {
 			code, _ := identity.CreditCode(firm.Code)
 			names, codes[code] = append(names, firm.Name), firm.Name
 		}
@@ -189,9 +189,9 @@ func (ch *checker) hasRecordedPrice(o Offer) bool {
 	}
 	b := ch.form.Bidders[matches[0]]
 	if priceIsFinal(ch.form.Channel) {
-		return ch.withOnlineOffer(b).Price > 0
+		return ch.bids().withOnlineOffer(b).Price > 0
 	}
-	final, _ := ch.finalPriceOf(b)
+	final, _ := ch.bids().finalPriceOf(b)
 	return final > 0
 }
 
@@ -260,7 +260,7 @@ func (ch *checker) checkOffer(o Offer, b Bidder) {
 	submitted := b.Price
 	if at, found := ch.findOnlineOffer("offers", f.firmOf(o)); found {
 		submitted = ch.Offered[at].Fen
-	} else if sealed := ch.withOnlineOffer(b); b.Code == "" && sealed.Code != "" {
+	} else if sealed := ch.bids().withOnlineOffer(b); b.Code == "" && sealed.Code != "" {
 		ch.Block("purchase.code", "offers", "%s的统一社会信用代码为 %s，请据此填写或留空", name, sealed.Code)
 	}
 
@@ -315,11 +315,11 @@ func (ch *checker) checkLowOffers() bool {
 func (ch *checker) offerProposals() []map[string]any {
 	offers := []map[string]any{}
 	for _, b := range ch.form.Bidders {
-		final, left := ch.finalPriceOf(b)
+		final, left := ch.bids().finalPriceOf(b)
 		if !b.Passed || left {
 			continue
 		}
-		known := ch.withOnlineOffer(b)
+		known := ch.bids().withOnlineOffer(b)
 		offer := map[string]any{"name": b.Name}
 		if code := cmp.Or(b.Code, known.Code); code != "" {
 			offer["code"] = code

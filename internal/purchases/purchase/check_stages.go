@@ -338,3 +338,47 @@ func (ch *checker) checkTermination() {
 			ch.TerminatedOn.Long())
 	}
 }
+
+// findBarriers returns a warning for each kind of barrier in the need, the qualifications, the factors and
+// the last correction.
+func (f Form) findBarriers() (found procedure.Findings) {
+	scan := func(field, where, text string) {
+		for _, b := range Find(strings.ReplaceAll(text, " ", "")) {
+			found.Warn("purchase.barrier", field,
+				"%s中的“%s”可能属于%s，会排斥其他供应商。与履行合同无关的，请删除（%s第二十条）",
+				where, b.Words, b.What, lawDetail)
+		}
+	}
+
+	scan("need", "需求", f.Need)
+	scan("qualifications", "资格要求", f.Qualifications)
+	for _, lot := range f.Lots {
+		scan("lots", "采购包的需求", lot.Need)
+	}
+
+	for _, c := range f.Criteria {
+		scan("criteria", "评审因素", c.Name+"\n"+c.Standard)
+	}
+	scan("change", "澄清、修改的内容", f.Change)
+	return found
+}
+
+// doubtUnreviewedBarriers reports each barrier (a condition that may keep suppliers out) that the form adds. It is
+// recorded as a doubt if the answer publishes it without a review, and is only a warning if a review follows.
+func (ch *checker) doubtUnreviewedBarriers() {
+	known := ch.Stored.findBarriers()
+	isReviewed := ch.form.findLapse(Invitation.Name, ch.Stored).Reviews
+	for _, barrier := range ch.form.findBarriers() {
+		if !slices.Contains(known, barrier) {
+			barrier.Doubt = !isReviewed
+			ch.Findings = append(ch.Findings, barrier)
+		}
+	}
+}
+
+// checkLateBarriers runs doubtUnreviewedBarriers at a stage that may enter scoring rules without a review.
+func (ch *checker) checkLateBarriers() {
+	if ch.form.Has(LateScoring) {
+		ch.doubtUnreviewedBarriers()
+	}
+}

@@ -32,8 +32,8 @@ func (ch *checker) checkClarification() {
 	replaced := len([]rune(keepLetters(f.ChangeWas)))
 	quoted := min(max(replaced/2+1, shortMatch), longMatch, replaced)
 	barred := cmp.Or(findSharedWords(f.ChangeWas, reviewed, quoted), findSharedWords(f.Change, reviewed, longMatch))
-	for _, b := range barriers {
-		barred = cmp.Or(barred, b.wording.FindString(f.Change))
+	for _, b := range Find(f.Change) {
+		barred = cmp.Or(barred, b.Words)
 	}
 
 	mentioned := cmp.Or(findSharedWords(f.ChangeWas, reviewed, shortMatch),

@@ -181,8 +181,8 @@ func (b Bidder) withLead() Bidder {
 
 // isSecondBid reports whether b is a firm's extra paper bid: b's members differ from the online offer sealed, and
 // another row's match it.
-func (ch *checker) isSecondBid(b Bidder, sealed purchases.OpenedOffer) bool {
-	return !sameMembers(b.Members, sealed.Members) && slices.ContainsFunc(ch.form.Bidders, func(o Bidder) bool {
+func (r bidReader) isSecondBid(b Bidder, sealed purchases.OpenedOffer) bool {
+	return !sameMembers(b.Members, sealed.Members) && slices.ContainsFunc(r.form.Bidders, func(o Bidder) bool {
 		return o.firm().Same(b.firm()) && sameMembers(o.Members, sealed.Members)
 	})
 }
@@ -203,7 +203,7 @@ func (ch *checker) completeBidders() {
 
 	for i, b := range rows {
 		at := b.firm().Find(onlineFirms(ch.Offered))
-		if len(at) == 1 && len(b.Members) == 0 && !ch.isSecondBid(b, ch.Offered[at[0]]) {
+		if len(at) == 1 && len(b.Members) == 0 && !ch.bids().isSecondBid(b, ch.Offered[at[0]]) {
 			rows[i].Members = ch.Offered[at[0]].Members
 			rows[i] = rows[i].withLead()
 		}
@@ -219,7 +219,7 @@ func (ch *checker) completeBidders() {
 // checkConsortium checks a row's members against its online offer. A qualified paper bid must list them completely.
 func (ch *checker) checkConsortium(b Bidder) {
 	const code = purchases.CodeConsortium
-	if at := b.firm().Find(onlineFirms(ch.Offered)); len(at) == 1 && !ch.isSecondBid(b, ch.Offered[at[0]]) {
+	if at := b.firm().Find(onlineFirms(ch.Offered)); len(at) == 1 && !ch.bids().isSecondBid(b, ch.Offered[at[0]]) {
 		switch sealed := ch.Offered[at[0]].Members; {
 		case len(sealed) == 0 && len(b.Members) > 0:
 			ch.Block(code, "bidders",
@@ -250,7 +250,7 @@ func (ch *checker) checkConsortium(b Bidder) {
 
 // exclusionReason returns why the law excludes the bidder in a row; empty if nothing on record does.
 func (ch *checker) exclusionReason(row int) string {
-	f, b := ch.form, ch.withOnlineOffer(ch.form.Bidders[row])
+	f, b := ch.form, ch.bids().withOnlineOffer(ch.form.Bidders[row])
 	switch {
 	case len(b.Members) > 0 && !f.AdmitsConsortia():
 		return "本次采购不接受联合体（" + lawTender + "第十九条）"
@@ -261,7 +261,7 @@ func (ch *checker) exclusionReason(row int) string {
 	for _, firm := range b.firmAndMembers() {
 		for i, other := range f.Bidders {
 			if i != row && len(b.Members)+len(other.Members) > 0 &&
-				slices.ContainsFunc(ch.withOnlineOffer(other).consentingFirms(), firm.Same) {
+				slices.ContainsFunc(ch.bids().withOnlineOffer(other).consentingFirms(), firm.Same) {
 				return firm.Name + "已参加联合体，又单独或以其他联合体成员身份参加本次采购，相关响应均无效（" +
 					lawDetail + "第二十二条）"
 			}
@@ -274,7 +274,7 @@ func (ch *checker) exclusionReason(row int) string {
 // checkQualification blocks qualifying ch.form.Bidders[row] if the law excludes it. If only small firms may bid, it
 // queries a missing code.
 func (ch *checker) checkQualification(row int) {
-	b := ch.withOnlineOffer(ch.form.Bidders[row])
+	b := ch.bids().withOnlineOffer(ch.form.Bidders[row])
 	if r, found := ch.findRefusal(b); found && b.Passed && !r.isBarred() {
 		ch.Doubt("purchase.declined", "bidders",
 			"第 %d 家供应商在本项目此前的采购中拒绝签订合同：请核对其是否已被禁止参加政府采购", row+1)

@@ -64,7 +64,7 @@ func (ch *checker) checkCount() {
 		}
 		counted = append(counted, firm)
 	}
-	if ch.areOffersWithheld() && int64(len(counted)) >= ch.rule.Suppliers {
+	if ch.bids().areOffersWithheld() && int64(len(counted)) >= ch.rule.Suppliers {
 		ch.Doubt("purchase.count_opens", "on_paper",
 			"计入纸质文件后方达到规定家数，网上文件开启后无法重新密封。请确认纸质文件已在截止前收到。")
 	}
@@ -109,7 +109,7 @@ func (s *State) countOffers(stage string, m procedure.Moment) error {
 }
 
 // areOffersWithheld reports whether there are online offers, of which only the bidders are known.
-func (ch *checker) areOffersWithheld() bool { return len(ch.Offered) > 0 && ch.Offered[0].Withheld }
+func (r bidReader) areOffersWithheld() bool { return len(r.offered) > 0 && r.offered[0].Withheld }
 
 // withoutUnopenedPrices returns the bidders without the details that only an opened offer can show. If there are too
 // few bidders to open the offers, it keeps only who they are. A price that was typed for a sealed online offer is
@@ -119,7 +119,7 @@ func (ch *checker) withoutUnopenedPrices() []Bidder {
 	for i, b := range rows {
 		if ch.form.hasTooFewToOpen(ch.rule) {
 			rows[i] = Bidder{Name: b.Name, Code: b.Code, Members: b.Members}
-		} else if ch.areOffersWithheld() && ch.hasOnlineOffer(b) {
+		} else if ch.bids().areOffersWithheld() && ch.bids().hasOnlineOffer(b) {
 			rows[i].Price = 0
 		}
 	}

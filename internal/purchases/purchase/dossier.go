@@ -284,7 +284,7 @@ func (b *dossierBuilder) addOpening(ctx context.Context, o actWithForm, reviewed
 	opening := purchases.Opening{Act: o.Act, Project: f.projectFacts(b.number), Unopened: f.isUnopened(ch.rule)}
 	reviewed = reviewed && !opening.Unopened
 	for _, bidder := range f.Bidders {
-		known := ch.withOnlineOffer(bidder)
+		known := ch.bids().withOnlineOffer(bidder)
 		bid := purchases.Bid{Name: bidder.Label(), Code: known.Code, Members: bidder.Members, First: known.Price}
 		if reviewed {
 			bid.Qualified = &bidder.Passed

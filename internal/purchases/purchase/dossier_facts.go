@@ -130,7 +130,7 @@ func (f Form) evaluationFacts(s purchases.Standings, blank bool) purchases.Evalu
 	}
 
 	e.Replaced = slicex.Map(f.Replaced, func(r purchases.Replacement) string { return r.Name + "（" + r.Why + "）" })
-	e.Collusion = slicex.Map(f.Signs, describeSign)
+	e.Collusion = slicex.Map(f.Signs, DescribeSign)
 	for _, row := range s.Bidders {
 		b := BidOf(row)
 		if blank && row.Status != purchases.BidUnqualified {

@@ -76,7 +76,7 @@ func (ch *checker) checkFinalCall() {
 		case !found || !f.Bidders[at].Passed:
 			ch.Block("purchase.unqualified", "final_paper", "%s不是通过资格审查的供应商，请按开标时登记的名称填写",
 				p.Name)
-		case ch.hasOnlineOffer(f.Bidders[at]):
+		case ch.bids().hasOnlineOffer(f.Bidders[at]):
 			ch.Block("purchase.final_online", "final_paper",
 				"%s已在网上递交响应文件，最后报价须由其自行在网上提交，请移除该项", p.Name)
 		case listed[at]:
@@ -88,8 +88,8 @@ func (ch *checker) checkFinalCall() {
 	}
 }
 
-func (ch *checker) hasOnlineOffer(b Bidder) bool {
-	return len(b.firm().Find(onlineFirms(ch.Offered))) == 1
+func (r bidReader) hasOnlineOffer(b Bidder) bool {
+	return len(b.firm().Find(onlineFirms(r.offered))) == 1
 }
 
 // finalCallProposals proposes closing in two hours, and a row for each qualified bidder whose offer came on paper.
@@ -98,7 +98,7 @@ func (ch *checker) finalCallProposals() map[string]any {
 	proposed := map[string]any{"final_day": calendar.DateOf(until), "final_at": until.In(calendar.Zone).Format("15:04")}
 	var paper []PaperPrice
 	for _, b := range ch.form.Bidders {
-		if b.Passed && !ch.hasOnlineOffer(b) {
+		if b.Passed && !ch.bids().hasOnlineOffer(b) {
 			paper = append(paper, PaperPrice{Name: b.Name, Code: b.Code})
 		}
 	}
@@ -109,9 +109,9 @@ func (ch *checker) finalCallProposals() map[string]any {
 }
 
 // onlineFinalPrice returns the last final price that a bidder submitted online in a closed round.
-func (ch *checker) onlineFinalPrice(b Bidder) (purchases.FinalPrice, bool) {
-	known := ch.withOnlineOffer(b)
-	for _, p := range slices.Backward(ch.Finals.Prices) {
+func (r bidReader) onlineFinalPrice(b Bidder) (purchases.FinalPrice, bool) {
+	known := r.withOnlineOffer(b)
+	for _, p := range slices.Backward(r.finals.Prices) {
 		if p.Code == known.Code {
 			return p, true
 		}
@@ -120,9 +120,9 @@ func (ch *checker) onlineFinalPrice(b Bidder) (purchases.FinalPrice, bool) {
 }
 
 // paperFinalPrice returns a bidder's latest final price entered from paper, and the first round that had this price.
-func (ch *checker) paperFinalPrice(b Bidder) (fen int64, round int) {
-	for no, r := range ch.Finals.Rounds {
-		for _, other := range r.Bidders {
+func (r bidReader) paperFinalPrice(b Bidder) (fen int64, round int) {
+	for no, call := range r.finals.Rounds {
+		for _, other := range call.Bidders {
 			if other.Name == b.Name && other.Code == b.Code && other.PaperFen != fen {
 				fen, round = other.PaperFen, no+1
 			}
@@ -133,21 +133,21 @@ func (ch *checker) paperFinalPrice(b Bidder) (fen int64, round int) {
 
 // finalPriceOf returns a bidder's final price, or 0 if it is unknown or still sealed. left is true if the
 // bidder has withdrawn.
-func (ch *checker) finalPriceOf(b Bidder) (fen int64, left bool) {
-	if ch.Finals.Sealed {
+func (r bidReader) finalPriceOf(b Bidder) (fen int64, left bool) {
+	if r.finals.Sealed {
 		return 0, false
 	}
-	if p, online := ch.onlineFinalPrice(b); online {
+	if p, online := r.onlineFinalPrice(b); online {
 		return p.Fen, p.Fen == 0
 	}
-	fen, _ = ch.paperFinalPrice(b)
+	fen, _ = r.paperFinalPrice(b)
 	return fen, false
 }
 
 // offerInReport returns the report's offer of the bidder with that index in the form's bidders.
-func (ch *checker) offerInReport(bidder int) (Offer, bool) {
-	firms := ch.form.bidderFirms()
-	return slicex.Find(ch.form.Offers, func(o Offer) bool {
+func (r bidReader) offerInReport(bidder int) (Offer, bool) {
+	firms := r.form.bidderFirms()
+	return slicex.Find(r.form.Offers, func(o Offer) bool {
 		return slices.Equal(identity.Firm{Name: o.Name, Code: o.Code}.Find(firms), []int{bidder})
 	})
 }
@@ -169,9 +169,9 @@ func (ch *checker) checkFinalPrices() bool {
 
 	before := len(ch.Findings)
 	for i, b := range ch.form.Bidders {
-		o, listed := ch.offerInReport(i)
-		p, online := ch.onlineFinalPrice(b)
-		paper, _ := ch.paperFinalPrice(b)
+		o, listed := ch.bids().offerInReport(i)
+		p, online := ch.bids().onlineFinalPrice(b)
+		paper, _ := ch.bids().paperFinalPrice(b)
 		switch {
 		case !b.Passed:
 		case online && p.Fen == 0 && listed:
@@ -195,21 +195,21 @@ func (ch *checker) checkFinalPrices() bool {
 }
 
 // describeFinalPrices returns how each final price in the report was submitted; empty if none were called for.
-func (ch *checker) describeFinalPrices() string {
+func (r bidReader) describeFinalPrices() string {
 	var lines []string
-	for no, r := range ch.Finals.Rounds {
+	for no, call := range r.finals.Rounds {
 		lines = append(lines, fmt.Sprintf("第 %d 轮：%s 通知，最迟 %s 截止。",
-			no+1, formatBeijingMinute(r.From), formatBeijingMinute(r.Until)))
+			no+1, formatBeijingMinute(call.From), formatBeijingMinute(call.Until)))
 	}
 
 	if len(lines) == 0 {
 		return ""
 	}
 
-	for i, b := range ch.form.Bidders {
+	for i, b := range r.form.Bidders {
 		if b.Passed {
-			lines = append(lines, ch.form.offerLabel(Offer{Name: b.Name, Code: b.Code})+"："+
-				strings.Join(ch.describeSubmissions(i), "；")+"。")
+			lines = append(lines, r.form.offerLabel(Offer{Name: b.Name, Code: b.Code})+"："+
+				strings.Join(r.describeSubmissions(i), "；")+"。")
 		}
 	}
 
@@ -218,10 +218,10 @@ func (ch *checker) describeFinalPrices() string {
 
 // describeSubmissions returns a Chinese clause for each final price of the bidder with that index: when and how
 // it was submitted.
-func (ch *checker) describeSubmissions(bidder int) (steps []string) {
-	b := ch.form.Bidders[bidder]
-	for _, p := range ch.Finals.Prices {
-		if p.Code != ch.withOnlineOffer(b).Code {
+func (r bidReader) describeSubmissions(bidder int) (steps []string) {
+	b := r.form.Bidders[bidder]
+	for _, p := range r.finals.Prices {
+		if p.Code != r.withOnlineOffer(b).Code {
 			continue
 		}
 		what := "提交 " + rules.Yuan(p.Fen) + " 元"
@@ -235,16 +235,16 @@ func (ch *checker) describeSubmissions(bidder int) (steps []string) {
 	if len(steps) > 0 {
 		return steps
 	}
-	paper, round := ch.paperFinalPrice(b)
+	paper, round := r.paperFinalPrice(b)
 	if paper > 0 {
 		steps = append(steps, fmt.Sprintf("书面报价 %s 元，经办人在第 %d 轮开启前录入", rules.Yuan(paper), round))
 	}
 
-	switch o, listed := ch.offerInReport(bidder); {
+	switch o, listed := r.offerInReport(bidder); {
 	case !listed, o.Price == 0 && paper == 0:
 		steps = append(steps, "未提交最后报价")
 	case o.Price == paper:
-	case len(ch.Finals.Prices) > 0:
+	case len(r.finals.Prices) > 0:
 		steps = append(steps, "书面报价 "+rules.Yuan(o.Price)+" 元，经办人在获知网上最后报价后录入")
 	default:
 		steps = append(steps, "书面报价 "+rules.Yuan(o.Price)+" 元，经办人在截止后录入")

@@ -175,7 +175,7 @@ func TestAVoidOfferMayLackOnlyAPriceThatIsNotOnRecord(t *testing.T) {
 	)
 	checkRows(t,
 		calledForFinals,
-		func(ch *checker) { ch.Fine("record", "final_record", "%s", ch.describeFinalPrices()) },
+		func(ch *checker) { ch.Fine("record", "final_record", "%s", ch.bids().describeFinalPrices()) },
 		when("no final price", func(r *trial) {
 			struckOut(r)
 			r.c.Finals.Rounds[0].Bidders = nil

@@ -292,11 +292,11 @@ func (n *notice) writeSoleSource() {
 	n.Section(
 		"联系方式",
 		blocks.Text("1. 采购人"),
-		f.Contact.Lines().Or(emptySection),
+		f.Contact.Lines().Or(EmptySection),
 		blocks.Text("2. 财政部门"),
-		f.Finance.Lines().Or(emptySection),
+		f.Finance.Lines().Or(EmptySection),
 		blocks.Text("3. 采购代理机构"),
-		f.Agency.lines().Or(emptySection),
+		f.Agency.lines().Or(EmptySection),
 	)
 }
 
@@ -356,8 +356,8 @@ func (f Form) changesSince(was Form, s State) (rows blocks.Body) {
 		{title: "评审办法", old: was.publishedScoringText(s), now: f.publishedScoringText(s)},
 	} {
 		if c.old != c.now {
-			rows = blocks.Join(rows, Field(c.title+"原为", cmp.Or(c.old, emptySection)),
-				Field(c.title+"现为", cmp.Or(c.now, emptySection)))
+			rows = blocks.Join(rows, Field(c.title+"原为", cmp.Or(c.old, EmptySection)),
+				Field(c.title+"现为", cmp.Or(c.now, EmptySection)))
 		}
 	}
 	return rows

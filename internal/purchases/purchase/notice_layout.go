@@ -1,59 +1,14 @@
 package purchase
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
-	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/blocks"
 	"gongzhi/internal/purchases"
 	"gongzhi/rules"
 )
-
-// Layout builds the body of a public notice in the numbered sections that the national format for procurement notices
-// prescribes (政府采购公告和公示信息格式规范（2020年版）). Unknown values are left out.
-type Layout struct {
-	Body     blocks.Body
-	sections int
-}
-
-// emptySection fills a section without content, as the official platform does.
-const emptySection = "/"
-
-// Text adds paragraphs outside the sections.
-func (l *Layout) Text(texts ...string) { l.Body = append(l.Body, blocks.Text(texts...)...) }
-
-// Section adds a numbered heading with parts below it.
-func (l *Layout) Section(title string, parts ...blocks.Body) {
-	l.sections++
-	l.Body = blocks.Join(l.Body, blocks.NumberedHeading(l.sections, title), blocks.Join(parts...).Or(emptySection))
-}
-
-// Item adds a numbered heading with its value on the same line.
-func (l *Layout) Item(title, value string) {
-	l.sections++
-	l.Body = blocks.Join(l.Body, blocks.NumberedHeading(l.sections, title+"："+cmp.Or(oneLine(value), emptySection)))
-}
-
-// Field returns a row of a table, or nothing without a value.
-func Field(name, value string) blocks.Body {
-	value = strings.TrimSpace(value)
-	if value == "" {
-		return nil
-	}
-	return blocks.Pair(name, value)
-}
-
-// DisplayRow states the period of a notice's display, or nothing if its end is not known yet.
-func DisplayRow(notice procedure.Posted) blocks.Body {
-	last, err := calendar.ParseDate(notice.Until)
-	if err != nil {
-		return nil
-	}
-	return blocks.Pair("公示期", calendar.DateOf(notice.From).Long()+"至 "+last.Long())
-}
 
 // Lines returns the rows of a contact in a notice.
 func (c Contact) Lines() blocks.Body {
@@ -128,9 +83,9 @@ func (n *notice) writeContacts() {
 		Field("地址", oneLine(c.Address)),
 		Field("联系方式", oneLine(c.Phone)),
 		blocks.Text("2. 采购代理机构信息"),
-		a.lines().Or(emptySection),
+		a.lines().Or(EmptySection),
 		blocks.Text("3. 项目联系方式"),
-		blocks.Join(Field("项目联系人", oneLine(c.Name)), Field("电话", oneLine(c.Phone))).Or(emptySection),
+		blocks.Join(Field("项目联系人", oneLine(c.Name)), Field("电话", oneLine(c.Phone))).Or(EmptySection),
 	)
 }
 

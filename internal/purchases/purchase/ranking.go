@@ -44,9 +44,6 @@ var correctionGrounds = map[string]string{
 	"unit":    "以单价汇总的金额为准",
 }
 
-// fullMarks are 100 points, in hundredths.
-const fullMarks = 100_00
-
 // priceIsFinal reports whether the submitted price is final under a procurement method, because it is not negotiated.
 func priceIsFinal(c rules.Channel) bool { return c == rules.Tender || c == rules.BelowLimit }
 
@@ -56,13 +53,13 @@ func isScored(c rules.Channel) bool { return c == rules.Tender || c == rules.Tal
 // scoring returns the form's scoring rules. If a share is reserved for small firms, nothing is deducted
 // from their prices.
 func (f Form) scoring(rule rules.PurchaseRule) rules.Scoring {
-	s := rules.Scoring{Channel: f.Channel, Price: fullMarks, Reserved: f.isReserved(), Rounded: rule.Rounded}
+	s := rules.Scoring{Channel: f.Channel, Price: FullMarks, Reserved: f.isReserved(), Rounded: rule.Rounded}
 	if f.isCompetitive() {
 		s.Deduction, s.ConsortiumDeduction = f.Deduction, f.consortiumRate()
 	}
 	if isScored(f.Channel) {
 		s.Price = min(max(f.Weight, 0), 100) * 100
-		s.Criteria = f.criteria(fullMarks - s.Price)
+		s.Criteria = f.criteria(FullMarks - s.Price)
 	}
 	return s
 }

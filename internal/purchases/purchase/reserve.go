@@ -85,7 +85,7 @@ func (ch *checker) checkSizeClaim(o Offer, b Bidder) {
 		return
 	}
 
-	b = ch.withOnlineOffer(b)
+	b = ch.bids().withOnlineOffer(b)
 	b.Code = cmp.Or(b.Code, o.Code)
 	share := smallShare(b.Members)
 	switch why, kind := f.reserveExclusion(b), identity.NonEnterpriseKind(b.Code); {

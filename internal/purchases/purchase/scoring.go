@@ -237,10 +237,10 @@ func (f Form) rescore(rule rules.PurchaseRule, under rules.Scoring) ([]rules.Sco
 	if err != nil {
 		return nil, err
 	}
-	if own.Price < fullMarks {
+	if own.Price < FullMarks {
 		for _, mark := range marks {
 			if mark != nil {
-				mark.Mul(mark, big.NewRat(fullMarks-under.Price, fullMarks-own.Price))
+				mark.Mul(mark, big.NewRat(FullMarks-under.Price, FullMarks-own.Price))
 			}
 		}
 	}

@@ -39,8 +39,8 @@ func CheckSigns(
 	return found
 }
 
-// describeSign returns a sign of collusion and the committee's decision on it as sentences.
-func describeSign(sign purchases.Sign) string {
+// DescribeSign returns a sign of collusion and the committee's decision on it as sentences.
+func DescribeSign(sign purchases.Sign) string {
 	if sign.Decision.Title() == "" {
 		return sign.Text + "。尚未认定。"
 	}

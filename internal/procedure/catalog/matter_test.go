@@ -20,6 +20,7 @@ import (
 	"gongzhi/internal/purchases/grant"
 	"gongzhi/internal/purchases/grant/project"
 	"gongzhi/internal/purchases/purchase"
+	"gongzhi/internal/purchases/purchase/noticeformat"
 	"gongzhi/internal/purchases/small"
 	"gongzhi/rules"
 )
@@ -308,8 +309,8 @@ func smallPurchaseChanges() headChanges {
 }
 
 func purchaseChanges() headChanges {
-	won := func(name string) purchase.NoticeFacts {
-		return purchase.NoticeFacts{Winner: &purchase.NamedWinner{Name: name, Price: 900_000_00}}
+	won := func(name string) noticeformat.NoticeFacts {
+		return noticeformat.NoticeFacts{Winner: &noticeformat.NamedWinner{Name: name, Price: 900_000_00}}
 	}
 	award := func(c *playedCase) *playedCase {
 		return c.pass(purchase.Decided, nil).post(procedure.Posted{What: purchase.NoticeResult + "-1"}, won("东风"))

@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/purchases"
 	"gongzhi/internal/purchases/purchase"
+	"gongzhi/internal/purchases/purchase/evaluation"
 	"gongzhi/rules"
 	"gongzhi/rules/identity"
 )
@@ -110,7 +111,7 @@ func (ch *checker) checkReview() {
 		return
 	}
 	ch.Findings = append(ch.Findings,
-		purchase.CheckSigns(f.Signs, f.Standings(), procedure.Warn, "取消勾选「通过初审」")...)
+		evaluation.CheckSigns(f.Signs, f.Standings(), procedure.Warn, "取消勾选「通过初审」")...)
 	if len(f.Sheets) == 0 && len(names) > 0 {
 		ch.Block(rules.CodeScoreSheet, "sheets", "请录入每位评审人员对各项目的评分表")
 		return

@@ -9,6 +9,7 @@ import (
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/purchases"
 	"gongzhi/internal/purchases/purchase"
+	"gongzhi/internal/purchases/purchase/evaluation"
 	"gongzhi/internal/slicex"
 	"gongzhi/rules"
 	"gongzhi/rules/identity"
@@ -215,7 +216,7 @@ func (f Form) judgeNames() []string {
 }
 
 func (f Form) scoringRules() rules.Scoring {
-	return rules.Scoring{Channel: rules.Grant, Criteria: purchase.ReadCriteria(f.Criteria)}
+	return rules.Scoring{Channel: rules.Grant, Criteria: evaluation.ReadCriteria(f.Criteria)}
 }
 
 // passedOffers returns the proposals that passed the screening, as offers, and their labels.
@@ -235,7 +236,7 @@ func (f Form) rankProposals() ([]rules.Scored, error) {
 	if len(offers) == 0 { // objections have struck them all
 		return nil, nil
 	}
-	sheets, err := purchase.ReadSheets(f.countedSheets())
+	sheets, err := evaluation.ReadSheets(f.countedSheets())
 	if err != nil {
 		return nil, err
 	}

@@ -9,6 +9,7 @@ import (
 	"gongzhi/internal/procedure/blocks"
 	"gongzhi/internal/purchases"
 	"gongzhi/internal/purchases/purchase"
+	"gongzhi/internal/purchases/purchase/noticeformat"
 	"gongzhi/internal/slicex"
 	"gongzhi/rules"
 )
@@ -30,9 +31,9 @@ func (f Form) callText(filing procedure.Filing) (blocks.Body, error) {
 	return blocks.Join(
 		blocks.Text("需求："),
 		f.needRows(),
-		purchase.Field("申报条件", conditions),
+		noticeformat.Field("申报条件", conditions),
 		blocks.Pair("总预算", budget),
-		purchase.Field("资金来源", f.Source),
+		noticeformat.Field("资金来源", f.Source),
 		f.projectDatesRow(),
 		f.scoringLine(pack.Figures["pass_score"].Value),
 		howToApplyRow(filing.Case),

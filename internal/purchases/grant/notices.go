@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/purchases"
 	"gongzhi/internal/purchases/purchase"
+	"gongzhi/internal/purchases/purchase/noticeformat"
 	"gongzhi/rules"
 )
 
@@ -62,7 +63,7 @@ func (intake) WriteNotice(notice procedure.Posted, raw []byte, before []procedur
 		return procedure.Content{}, err
 	}
 	body, err := f.noticeBody(notice, s)
-	return procedure.Content{Body: blocks.Join(body, purchase.Field("征集编号", s.Pinned.Case), f.Contact.Lines())}, err
+	return procedure.Content{Body: blocks.Join(body, noticeformat.Field("征集编号", s.Pinned.Case), f.Contact.Lines())}, err
 }
 
 func (f Form) noticeBody(notice procedure.Posted, s State) (blocks.Body, error) {
@@ -84,13 +85,13 @@ func (f Form) noticeBody(notice procedure.Posted, s State) (blocks.Body, error) 
 	case NoticeChange:
 		return blocks.Join(blocks.Text(f.Change), f.projectDatesRow(), howToApplyRow(s.Pinned.Case)), nil
 	case NoticeList:
-		return blocks.Join(blocks.Text(f.grantListText(), voidListText(s)), purchase.DisplayRow(notice)), nil
+		return blocks.Join(blocks.Text(f.grantListText(), voidListText(s)), noticeformat.DisplayRow(notice)), nil
 	case NoticeVoid:
 		if s.Closing != nil {
 			return blocks.Pair("理由", purchase.AbortReason("征集", *s.Closing)), nil
 		}
 	case NoticeNobody:
-		return blocks.Join(blocks.Text(voidListText(s)), purchase.Field("公示期内的异议和处理", f.Answers)), nil
+		return blocks.Join(blocks.Text(voidListText(s)), noticeformat.Field("公示期内的异议和处理", f.Answers)), nil
 	case NoticeResult:
 		return blocks.Join(blocks.Text(f.grantListText()), f.objectionRows(s)), nil
 	case NoticeSummary:

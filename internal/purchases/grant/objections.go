@@ -9,6 +9,7 @@ import (
 	"gongzhi/internal/procedure/blocks"
 	"gongzhi/internal/purchases"
 	"gongzhi/internal/purchases/purchase"
+	"gongzhi/internal/purchases/purchase/noticeformat"
 )
 
 // This file covers the objections to the proposed list of grants: the check of the stage that handles them, and what
@@ -56,7 +57,7 @@ func (ch *checker) checkObjections() {
 func (f Form) objectionRows(s State) (rows blocks.Body) {
 	for _, round := range s.Objections {
 		if round.Upheld {
-			rows = blocks.Join(rows, purchase.Field("此前的异议和处理", "异议成立，原名单作废，已重新评审并公示。"+round.Answer))
+			rows = blocks.Join(rows, noticeformat.Field("此前的异议和处理", "异议成立，原名单作废，已重新评审并公示。"+round.Answer))
 		}
 	}
 
@@ -64,5 +65,5 @@ func (f Form) objectionRows(s State) (rows blocks.Body) {
 	if f.Objected > 0 {
 		text = fmt.Sprintf("网上收到询问、异议 %d 件，处理后名单不变。%s", f.Objected, text)
 	}
-	return blocks.Join(rows, purchase.Field("公示期内的异议和处理", text))
+	return blocks.Join(rows, noticeformat.Field("公示期内的异议和处理", text))
 }

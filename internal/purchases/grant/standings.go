@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"gongzhi/internal/purchases"
-	"gongzhi/internal/purchases/purchase"
+	"gongzhi/internal/purchases/purchase/evaluation"
 	"gongzhi/rules"
 	"gongzhi/rules/identity"
 )
@@ -46,9 +46,9 @@ func (f Form) Standings() purchases.Standings {
 	}
 
 	offers, _ := f.passedOffers()
-	purchase.AddScores(&s, f.scoringRules(), offers, purchase.AddSheets(&s, f.scoringRules(), f.countedSheets()))
+	evaluation.AddScores(&s, f.scoringRules(), offers, evaluation.AddSheets(&s, f.scoringRules(), f.countedSheets()))
 	if ranked, err := f.rankProposals(); err == nil {
-		purchase.AddRanks(&s, ranked, slices.Concat(rules.Tied(ranked)...))
+		evaluation.AddRanks(&s, ranked, slices.Concat(rules.Tied(ranked)...))
 	}
 
 	return s

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"gongzhi/internal/purchases"
+	"gongzhi/internal/purchases/purchase/evaluation"
 	"gongzhi/rules"
 )
 
@@ -38,7 +39,7 @@ func (f Form) scoringOfTotals(rule rules.PurchaseRule) rules.Scoring {
 
 // addTotals adds the totals to the evaluation table, and leaves their parts empty.
 func (f Form) addTotals(s *purchases.Standings, rule rules.PurchaseRule, valid []rules.Offer) {
-	AddScores(s, f.scoringOfTotals(rule), valid, f.totals())
+	evaluation.AddScores(s, f.scoringOfTotals(rule), valid, f.totals())
 	for i := range s.Bidders {
 		s.Bidders[i].PriceScore, s.Bidders[i].OtherScore = "", ""
 	}
@@ -62,7 +63,7 @@ func (ch *checker) checkTotals() bool {
 
 	before := len(ch.Findings)
 	for i, o := range f.Offers {
-		if total := purchases.ParseHundredths(o.Total); !o.Void && (total < 0 || total > FullMarks) {
+		if total := purchases.ParseHundredths(o.Total); !o.Void && (total < 0 || total > evaluation.FullMarks) {
 			ch.Block(code, CellPath("offers", i, "total"), "请填写%s的总分：0 至 100 分，最多两位小数", f.offerLabel(o))
 		}
 	}

@@ -11,6 +11,7 @@ import (
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/purchases"
+	"gongzhi/internal/purchases/purchase/evaluation"
 	"gongzhi/internal/slicex"
 	"gongzhi/rules"
 )
@@ -263,7 +264,7 @@ func BriefOfStandings(s purchases.Standings, signs []purchases.Sign, who, price 
 	out.Title = fmt.Sprintf("未参加排名的单位（%d 家）", len(out.Rows))
 	b.AddTable(out)
 	for _, sign := range signs {
-		b.Findings.Warn(CodeSign, "", "%s", DescribeSign(sign))
+		b.Findings.Warn(evaluation.CodeSign, "", "%s", evaluation.DescribeSign(sign))
 	}
 
 	return b

@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/purchases"
+	"gongzhi/internal/purchases/purchase/evaluation"
 	"gongzhi/rules"
 	"gongzhi/rules/identity"
 )
@@ -36,7 +37,7 @@ func (ch *checker) checkEvaluation() {
 		undecided = procedure.Warn
 	}
 
-	ch.Findings = append(ch.Findings, CheckSigns(form.Signs, ch.standings(), undecided, "勾选「响应无效」")...)
+	ch.Findings = append(ch.Findings, evaluation.CheckSigns(form.Signs, ch.standings(), undecided, "勾选「响应无效」")...)
 	if !ch.checkFinalPrices() {
 		return
 	}
@@ -76,7 +77,7 @@ func (ch *checker) checkEvaluation() {
 		ch.Block(rules.CodeScoreSheet, "sheets", "请录入每位评审人员对各供应商的评分表")
 		return
 	}
-	if _, err := ReadSheets(form.Sheets); err != nil {
+	if _, err := evaluation.ReadSheets(form.Sheets); err != nil {
 		ch.blockOnRuleError(PathOfSheetFault(form.Sheets), err)
 		return
 	}

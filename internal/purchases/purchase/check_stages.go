@@ -11,6 +11,7 @@ import (
 	"gongzhi/internal/procedure/schedule"
 	"gongzhi/internal/purchases"
 	"gongzhi/internal/purchases/planning"
+	"gongzhi/internal/purchases/purchase/barrier"
 	"gongzhi/internal/slicex"
 	"gongzhi/rules"
 )
@@ -343,7 +344,7 @@ func (ch *checker) checkTermination() {
 // the last correction.
 func (f Form) findBarriers() (found procedure.Findings) {
 	scan := func(field, where, text string) {
-		for _, b := range Find(strings.ReplaceAll(text, " ", "")) {
+		for _, b := range barrier.Find(strings.ReplaceAll(text, " ", "")) {
 			found.Warn("purchase.barrier", field,
 				"%s中的“%s”可能属于%s，会排斥其他供应商。与履行合同无关的，请删除（%s第二十条）",
 				where, b.Words, b.What, lawDetail)

@@ -5,6 +5,8 @@ import (
 	"regexp"
 	"strings"
 	"unicode"
+
+	"gongzhi/internal/purchases/purchase/barrier"
 )
 
 // After suppliers have been invited, the buyer can publish a clarification of the procurement documents at the stage
@@ -32,7 +34,7 @@ func (ch *checker) checkClarification() {
 	replaced := len([]rune(keepLetters(f.ChangeWas)))
 	quoted := min(max(replaced/2+1, shortMatch), longMatch, replaced)
 	barred := cmp.Or(findSharedWords(f.ChangeWas, reviewed, quoted), findSharedWords(f.Change, reviewed, longMatch))
-	for _, b := range Find(f.Change) {
+	for _, b := range barrier.Find(f.Change) {
 		barred = cmp.Or(barred, b.Words)
 	}
 

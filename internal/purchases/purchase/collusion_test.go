@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/purchases"
+	"gongzhi/internal/purchases/purchase/evaluation"
 	"gongzhi/test/findingtest"
 )
 
@@ -59,11 +60,11 @@ func TestASignNeedsAReasonedDecisionThatStrikesOutTheColluders(t *testing.T) {
 		Bidders: []purchases.Standing{{Label: "甲"}, {Label: "乙", Status: purchases.BidValid}, {Label: "丙"}},
 	}
 	check := func(decision purchases.SignDecision, reason string, bidders ...string) procedure.Findings {
-		return CheckSigns([]purchases.Sign{
+		return evaluation.CheckSigns([]purchases.Sign{
 			{Bidders: bidders, Decision: decision, Reason: reason},
 		}, standings, procedure.Block, "")
 	}
-	const blocked = "block " + CodeSign + " signs: "
+	const blocked = "block " + evaluation.CodeSign + " signs: "
 	require.Empty(t, check(purchases.Colluded, "同一人编制", "甲", "丙"))
 	findingtest.Require(t, check(purchases.Colluded, "同一人编制", "甲", "乙"), blocked+"不得参加排名")
 	findingtest.Require(t, check(purchases.Cleared, " ", "甲", "乙"), blocked+"请评审人员认定")

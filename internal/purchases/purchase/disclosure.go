@@ -8,6 +8,7 @@ import (
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/blocks"
 	"gongzhi/internal/purchases"
+	"gongzhi/internal/purchases/purchase/noticeformat"
 	"gongzhi/rules"
 )
 
@@ -211,8 +212,8 @@ func (d *discloser) addEvaluationTerms(n *purchases.Notice, f Form) {
 	f.Contact = Contact{}
 	if n.Step == purchases.Amended {
 		n.Change = blocks.Join(
-			Field("原内容", f.ChangeWas),
-			Field("更正内容", f.Change),
+			noticeformat.Field("原内容", f.ChangeWas),
+			noticeformat.Field("更正内容", f.Change),
 			f.changesSince(d.invited, d.state),
 		).String()
 	}

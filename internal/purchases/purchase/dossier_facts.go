@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"gongzhi/internal/purchases"
+	"gongzhi/internal/purchases/purchase/evaluation"
 	"gongzhi/internal/slicex"
 	"gongzhi/rules/identity"
 )
@@ -130,7 +131,7 @@ func (f Form) evaluationFacts(s purchases.Standings, blank bool) purchases.Evalu
 	}
 
 	e.Replaced = slicex.Map(f.Replaced, func(r purchases.Replacement) string { return r.Name + "（" + r.Why + "）" })
-	e.Collusion = slicex.Map(f.Signs, DescribeSign)
+	e.Collusion = slicex.Map(f.Signs, evaluation.DescribeSign)
 	for _, row := range s.Bidders {
 		b := BidOf(row)
 		if blank && row.Status != purchases.BidUnqualified {

@@ -7,6 +7,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/purchases"
+	"gongzhi/internal/purchases/purchase/noticeformat"
 	"gongzhi/internal/slicex"
 	"gongzhi/rules"
 )
@@ -144,8 +145,8 @@ type Delivery struct {
 	TerminatedOn calendar.Date `json:"terminated_on,omitzero"`
 	// Corrected are the texts of the notices that have corrected an acceptance, and CorrectedResults the
 	// facts of the last one.
-	Corrected        []string          `json:"corrected,omitempty"`
-	CorrectedResults []CorrectedResult `json:"corrected_results,omitempty"`
+	Corrected        []string                       `json:"corrected,omitempty"`
+	CorrectedResults []noticeformat.CorrectedResult `json:"corrected_results,omitempty"`
 }
 
 // Part is a part of the service that is accepted and paid by itself.

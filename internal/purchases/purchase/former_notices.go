@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/purchases"
+	"gongzhi/internal/purchases/purchase/noticeformat"
 	"gongzhi/rules"
 	"gongzhi/rules/identity"
 )
@@ -22,13 +23,13 @@ var (
 
 // formerFacts parses the facts from the text of a notice that an earlier release recorded without them. A
 // winner has only a name.
-func formerFacts(n procedure.PostedNotice) *NoticeFacts {
-	var facts NoticeFacts
+func formerFacts(n procedure.PostedNotice) *noticeformat.NoticeFacts {
+	var facts noticeformat.NoticeFacts
 	switch kind, _, _ := strings.Cut(n.What, "-"); kind {
 	case NoticeStart, NoticeChange:
 		facts.Scoring = strings.Contains(n.Note, "【评审办法】")
 	case NoticeResult:
-		facts.Winner = &NamedWinner{Supplier: fieldOf(n.Note, "供应商名称")}
+		facts.Winner = &noticeformat.NamedWinner{Supplier: fieldOf(n.Note, "供应商名称")}
 		facts.Files = strings.Contains(n.Note, "\n《中小企业声明函》：")
 	case NoticeContract:
 		facts.Files = strings.Contains(n.Note, "\n附件：合同文本")
@@ -39,7 +40,7 @@ func formerFacts(n procedure.PostedNotice) *NoticeFacts {
 		facts.Verdicts = publishedVerdicts(n.Note)
 	case NoticeCorrected:
 		for _, m := range formerCorrected.FindAllStringSubmatch(n.Note, -1) {
-			facts.Corrected = append(facts.Corrected, CorrectedResult{Milestone: m[2], Result: m[1]})
+			facts.Corrected = append(facts.Corrected, noticeformat.CorrectedResult{Milestone: m[2], Result: m[1]})
 		}
 	}
 	return &facts

@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/blocks"
 	"gongzhi/internal/purchases"
+	"gongzhi/internal/purchases/purchase/noticeformat"
 	"gongzhi/rules"
 )
 
@@ -49,7 +50,7 @@ func (f Form) consortiumRow(o Offer) blocks.Body {
 		}
 		names = append(names, oneLine(m.Name))
 	}
-	return Field("联合体成员", strings.Join(names, "、"))
+	return noticeformat.Field("联合体成员", strings.Join(names, "、"))
 }
 
 // writeResult writes the result notice, which names the committee and, as the winner, the candidate at that
@@ -67,29 +68,34 @@ func (n *notice) writeResult(place int) {
 
 	standings := form.standings(n.state, nil)
 	firm := form.firmOf(won)
-	n.facts.Winner = &NamedWinner{Name: firm.Name, Code: firm.Code, Supplier: form.supplierName(won), Price: won.Price}
+	n.facts.Winner = &noticeformat.NamedWinner{
+		Name:     firm.Name,
+		Code:     firm.Code,
+		Supplier: form.supplierName(won),
+		Price:    won.Price,
+	}
 	n.facts.Files = strings.TrimSpace(won.Declared) != ""
 	row, _ := standings.RowOf(firm)
-	score := Field("评审总得分", row.Total)
+	score := noticeformat.Field("评审总得分", row.Total)
 	if !standings.Scored && form.isCompetitive() && row.Evaluated != "" {
-		score = Field("评审报价（价格扣除后）", row.Evaluated+" 元")
+		score = noticeformat.Field("评审报价（价格扣除后）", row.Evaluated+" 元")
 	}
 
 	n.Section(
 		award+"信息",
-		Field("供应商名称", form.supplierName(won)),
-		Field("统一社会信用代码", firm.Code),
+		noticeformat.Field("供应商名称", form.supplierName(won)),
+		noticeformat.Field("统一社会信用代码", firm.Code),
 		form.consortiumRow(won),
-		Field("供应商地址", oneLine(form.currentAwardee(n.state.StaleAwardee).Address)),
-		Field(award+"金额", inYuan(won.Price)),
+		noticeformat.Field("供应商地址", oneLine(form.currentAwardee(n.state.StaleAwardee).Address)),
+		noticeformat.Field(award+"金额", inYuan(won.Price)),
 		score,
 	)
 
 	n.Section(
 		"主要标的信息",
-		Field("名称", oneLine(form.Item)),
-		Field("服务范围、要求和标准", form.Need),
-		Field("服务时间", n.servicePeriodText()),
+		noticeformat.Field("名称", oneLine(form.Item)),
+		noticeformat.Field("服务范围、要求和标准", form.Need),
+		noticeformat.Field("服务时间", n.servicePeriodText()),
 		n.placeRow(),
 	)
 
@@ -129,7 +135,7 @@ func (n *notice) writeResult(place int) {
 		))
 	}
 
-	n.Section("其他补充事宜", blocks.Text(notes...), Field("《中小企业声明函》", won.Declared))
+	n.Section("其他补充事宜", blocks.Text(notes...), noticeformat.Field("《中小企业声明函》", won.Declared))
 	n.writeContacts()
 }
 
@@ -145,14 +151,14 @@ func (n *notice) writeContractHead() Offer {
 
 	n.Section(
 		"合同主体",
-		Field("采购人（甲方）", n.posted.Signed),
-		Field("甲方地址", oneLine(f.Contact.Address)),
-		Field("甲方联系方式", oneLine(f.Contact.Phone)),
-		Field("供应商（乙方）", f.supplierName(won)),
-		Field("统一社会信用代码", f.providerCode(f.firmOf(won).Code)),
+		noticeformat.Field("采购人（甲方）", n.posted.Signed),
+		noticeformat.Field("甲方地址", oneLine(f.Contact.Address)),
+		noticeformat.Field("甲方联系方式", oneLine(f.Contact.Phone)),
+		noticeformat.Field("供应商（乙方）", f.supplierName(won)),
+		noticeformat.Field("统一社会信用代码", f.providerCode(f.firmOf(won).Code)),
 		f.consortiumRow(won),
-		Field("乙方地址", oneLine(awardee.Address)),
-		Field("乙方联系方式", oneLine(awardee.Phone)),
+		noticeformat.Field("乙方地址", oneLine(awardee.Address)),
+		noticeformat.Field("乙方联系方式", oneLine(awardee.Phone)),
 	)
 
 	return won
@@ -163,15 +169,15 @@ func (n *notice) writeContract() {
 	price := inYuan(n.writeContractHead().Price)
 	n.Section(
 		"合同主要信息",
-		Field("主要标的名称", oneLine(f.Item)),
-		Field("服务要求", f.Need),
-		Field("主要标的数量", "1 项"),
-		Field("主要标的单价", price),
-		Field("合同金额", price),
-		Field("履约期限", n.servicePeriodText()),
-		Field("履约地点", f.Served),
-		Field("续签", f.RenewalText()),
-		Field("采购方式", f.Channel.Label()),
+		noticeformat.Field("主要标的名称", oneLine(f.Item)),
+		noticeformat.Field("服务要求", f.Need),
+		noticeformat.Field("主要标的数量", "1 项"),
+		noticeformat.Field("主要标的单价", price),
+		noticeformat.Field("合同金额", price),
+		noticeformat.Field("履约期限", n.servicePeriodText()),
+		noticeformat.Field("履约地点", f.Served),
+		noticeformat.Field("续签", f.RenewalText()),
+		noticeformat.Field("采购方式", f.Channel.Label()),
 	)
 
 	signed := f.SignedOn
@@ -192,7 +198,11 @@ func (n *notice) writeContract() {
 // writeContractChange writes the notice of a change or termination, from the ledger text in the stage's answer.
 func (n *notice) writeContractChange(title string, stage procedure.Stage) {
 	won := n.writeContractHead()
-	n.Section("原合同主要信息", Field("合同金额", inYuan(won.Price)), Field("履约期限", n.servicePeriodText()))
+	n.Section(
+		"原合同主要信息",
+		noticeformat.Field("合同金额", inYuan(won.Price)),
+		noticeformat.Field("履约期限", n.servicePeriodText()),
+	)
 	text := n.state.LastOpinion(stage)
 	if stage.Name != ContractChange.Name { // the ledger's line is public, the clerk's opinion below it is not
 		text, _, _ = strings.Cut(text, "\n")
@@ -212,11 +222,11 @@ func (n *notice) writeAcceptance() {
 
 	n.Section(
 		"合同主要信息",
-		Field("服务内容", oneLine(f.Item)),
-		Field("服务要求", f.Need),
-		Field("服务期限", n.servicePeriodText()),
+		noticeformat.Field("服务内容", oneLine(f.Item)),
+		noticeformat.Field("服务要求", f.Need),
+		noticeformat.Field("服务期限", n.servicePeriodText()),
 		n.placeRow(),
-		Field("本次验收", part),
+		noticeformat.Field("本次验收", part),
 	)
 
 	day, users := "", ""
@@ -229,8 +239,8 @@ func (n *notice) writeAcceptance() {
 
 	n.Item("验收日期", day)
 	n.Section("验收组成员（应当邀请服务对象参与）", blocks.Names(b.Group), blocks.Text(users))
-	verdicts := blocks.Join(VerdictRows(f.Checked), Field("服务对象的意见", b.Opinion),
-		Field("社区的意见", strings.Join(b.Said, "；")))
+	verdicts := blocks.Join(VerdictRows(f.Checked), noticeformat.Field("服务对象的意见", b.Opinion),
+		noticeformat.Field("社区的意见", strings.Join(b.Said, "；")))
 	n.facts.Verdicts = procedure.FullStop(strings.ReplaceAll(verdicts.String(), "\n", "；"))
 	n.Section("验收意见", verdicts)
 	rework := ""

@@ -8,6 +8,7 @@ import (
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/blocks"
 	"gongzhi/internal/purchases"
+	"gongzhi/internal/purchases/purchase/noticeformat"
 )
 
 // This file writes the public notice that corrects the published result of an acceptance, which is the buyer's
@@ -20,15 +21,18 @@ func (f Form) correctionText(m purchases.BookedMilestone, s State) string {
 	for _, p := range s.Publications {
 		day := calendar.DateOf(p.At).Long()
 		if part := p.Stated.Part; p.What == NoticeAccepted && (part == 0 || part == f.partOf(m)) {
-			accepted, since = blocks.Join(Field("首次公告日期", day), Field("原内容", p.Stated.Verdicts)), nil
+			accepted, since = blocks.Join(
+				noticeformat.Field("首次公告日期", day),
+				noticeformat.Field("原内容", p.Stated.Verdicts),
+			), nil
 		}
 		for _, c := range p.Stated.Corrected {
 			if c.Milestone == m.Name {
-				since = Field(day+"曾更正为", c.Result)
+				since = noticeformat.Field(day+"曾更正为", c.Result)
 			}
 		}
 	}
-	return blocks.Join(accepted, since, Field("更正内容", correctedResult(m))).String()
+	return blocks.Join(accepted, since, noticeformat.Field("更正内容", correctedResult(m))).String()
 }
 
 // correctedResult returns the sentence in which a correction notice states a milestone's current
@@ -46,7 +50,7 @@ func correctedResult(m purchases.BookedMilestone) string {
 	if m.Asked > 0 {
 		text += fmt.Sprintf("服务对象 %d 人参加，%d 人满意。", m.Asked, m.Satisfied)
 	}
-	if opinion := Field("服务对象的意见", m.Opinion).String(); opinion != "" {
+	if opinion := noticeformat.Field("服务对象的意见", m.Opinion).String(); opinion != "" {
 		text += procedure.FullStop(opinion)
 	}
 

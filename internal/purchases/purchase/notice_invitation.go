@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/blocks"
 	"gongzhi/internal/purchases/planning"
+	"gongzhi/internal/purchases/purchase/noticeformat"
 	"gongzhi/rules"
 )
 
@@ -21,15 +22,15 @@ func (n *notice) writeNeed() {
 	f := n.form
 	n.Section(
 		"项目基本情况",
-		Field("项目编号", n.projectNumber()),
-		Field("项目名称", n.projectTitle()),
-		Field("拟定服务期限", n.servicePeriodText()),
+		noticeformat.Field("项目编号", n.projectNumber()),
+		noticeformat.Field("项目名称", n.projectTitle()),
+		noticeformat.Field("拟定服务期限", n.servicePeriodText()),
 	)
 
 	n.Section("采购需求（草案）", blocks.Text(f.Need), f.lotNeeds())
 	if f.beganOnPaper() {
 		n.Section("征求意见期限", blocks.Text(f.consultationText()))
-		n.Section("联系方式", Field("采购人", n.posted.Signed), f.Contact.Lines())
+		n.Section("联系方式", noticeformat.Field("采购人", n.posted.Signed), f.Contact.Lines())
 		return
 	}
 
@@ -40,7 +41,7 @@ func (n *notice) writeNeed() {
 
 	n.Section("征求意见期限", blocks.Text(until))
 	n.Section("意见反馈方式", blocks.Text("任何单位和个人均可来电、来信或当面提出，请写明项目编号。"),
-		Field("采购人", n.posted.Signed), f.Contact.Lines())
+		noticeformat.Field("采购人", n.posted.Signed), f.Contact.Lines())
 }
 
 // consultationText states the days of a consultation on paper.
@@ -64,7 +65,7 @@ func (f Form) lotNeeds() (rows blocks.Body) {
 func (n *notice) writeIntent() {
 	f := n.form
 	n.Item("采购项目名称", n.projectTitle())
-	n.Section("采购需求概况", blocks.Text(f.Need), f.lotNeeds(), Field("服务期限", n.servicePeriodText()))
+	n.Section("采购需求概况", blocks.Text(f.Need), f.lotNeeds(), noticeformat.Field("服务期限", n.servicePeriodText()))
 	n.Item("预算金额", inYuan(f.Budget)+"（"+inWan(f.Budget)+" 万元）")
 	start := f.Start
 	first := calendar.DateOf(n.posted.From).AddDays(int(n.state.pack.Figures["intent"].Value))
@@ -72,7 +73,12 @@ func (n *notice) writeIntent() {
 		start = first // the reviews have taken longer than planned
 	}
 	n.Item("预计采购时间", fmt.Sprintf("%d年%d月", start.Year, start.Month))
-	n.Section("备注", Field("项目编号", n.projectNumber()), Field("采购人", n.posted.Signed), f.Contact.Lines())
+	n.Section(
+		"备注",
+		noticeformat.Field("项目编号", n.projectNumber()),
+		noticeformat.Field("采购人", n.posted.Signed),
+		f.Contact.Lines(),
+	)
 	n.Text("本次公开的采购意向是本单位政府采购工作的初步安排，具体采购项目情况以相关采购公告和采购文件为准。")
 }
 
@@ -118,17 +124,17 @@ func (n *notice) writeInvitation() {
 
 	n.Section(
 		"项目基本情况",
-		Field("项目编号", n.projectNumber()),
-		Field("项目名称", title),
-		Field("采购方式", form.Channel.Label()),
-		Field("预算金额", inYuan(form.Budget)),
-		Field("最高限价", form.ceilingText()),
-		Field("采购需求", form.Need),
+		noticeformat.Field("项目编号", n.projectNumber()),
+		noticeformat.Field("项目名称", title),
+		noticeformat.Field("采购方式", form.Channel.Label()),
+		noticeformat.Field("预算金额", inYuan(form.Budget)),
+		noticeformat.Field("最高限价", form.ceilingText()),
+		noticeformat.Field("采购需求", form.Need),
 		blocks.Text(form.LotsText()),
-		Field("合同履行期限", n.servicePeriodText()),
+		noticeformat.Field("合同履行期限", n.servicePeriodText()),
 		n.placeRow(),
-		Field("续签", form.RenewalText()),
-		Field("本项目是否接受联合体", map[bool]string{true: "是", false: "否"}[form.AdmitsConsortia()]),
+		noticeformat.Field("续签", form.RenewalText()),
+		noticeformat.Field("本项目是否接受联合体", map[bool]string{true: "是", false: "否"}[form.AdmitsConsortia()]),
 	)
 
 	if UnderProcurementLaw(form.Channel) {
@@ -143,7 +149,11 @@ func (n *notice) writeInvitation() {
 	}
 
 	n.writeWaysToBid(documents, offer)
-	n.Section("开启", Field("时间", form.closingInBeijingTime()), Field("地点", oneLine(form.Place)))
+	n.Section(
+		"开启",
+		noticeformat.Field("时间", form.closingInBeijingTime()),
+		noticeformat.Field("地点", oneLine(form.Place)),
+	)
 	period := "自本公告发布之日起至截止时间。"
 	if form.Channel == rules.Tender {
 		period = n.periodText("tender_notice")
@@ -152,13 +162,13 @@ func (n *notice) writeInvitation() {
 	n.Section("公告期限", blocks.Text(period))
 	n.Section(
 		"其他补充事宜",
-		Field("保证金", form.depositText()),
+		noticeformat.Field("保证金", form.depositText()),
 		blocks.Text(n.depositTerms()),
-		Field("中小企业划分标准所属行业", form.Industry),
-		Field("付款方式", form.Rhythm.Title()),
-		Field("预付款", rateText(form.AdvanceRate)),
-		Field("履约保证金", rateText(form.BondRate)),
-		Field("代理服务费", form.feeLine()),
+		noticeformat.Field("中小企业划分标准所属行业", form.Industry),
+		noticeformat.Field("付款方式", form.Rhythm.Title()),
+		noticeformat.Field("预付款", rateText(form.AdvanceRate)),
+		noticeformat.Field("履约保证金", rateText(form.BondRate)),
+		noticeformat.Field("代理服务费", form.feeLine()),
 		blocks.Text(form.scoringParagraph(n.state)),
 	)
 
@@ -171,19 +181,19 @@ func (n *notice) writeReportedInvitation() {
 	form := n.form
 	n.Section(
 		"项目基本情况",
-		Field("项目编号", n.projectNumber()),
-		Field("项目名称", n.projectTitle()),
-		Field("采购方式", form.Channel.Label()),
-		Field("预算金额", inYuan(form.Budget)),
-		Field("最高限价", inYuan(form.Ceiling)),
-		Field("采购需求", form.Need),
-		Field("合同履行期限", n.servicePeriodText()),
+		noticeformat.Field("项目编号", n.projectNumber()),
+		noticeformat.Field("项目名称", n.projectTitle()),
+		noticeformat.Field("采购方式", form.Channel.Label()),
+		noticeformat.Field("预算金额", inYuan(form.Budget)),
+		noticeformat.Field("最高限价", inYuan(form.Ceiling)),
+		noticeformat.Field("采购需求", form.Need),
+		noticeformat.Field("合同履行期限", n.servicePeriodText()),
 		n.placeRow(),
-		Field("续签", form.RenewalText()),
+		noticeformat.Field("续签", form.RenewalText()),
 	)
 
-	n.Section(form.offerWord()+"文件提交", Field("截止时间", form.closingInBeijingTime()),
-		Field("地点", oneLine(form.Place)))
+	n.Section(form.offerWord()+"文件提交", noticeformat.Field("截止时间", form.closingInBeijingTime()),
+		noticeformat.Field("地点", oneLine(form.Place)))
 	n.Section("其他补充事宜", blocks.Text("资格要求、评审办法等其余内容，见采购代理机构发布的公告和采购文件。"))
 	n.writeContacts()
 }
@@ -191,14 +201,19 @@ func (n *notice) writeReportedInvitation() {
 // writeWaysToBid writes how suppliers get the documents and hand in an offer. documents and offer are their names.
 func (n *notice) writeWaysToBid(documents, offer string) {
 	form, page := n.form, "采购人的供应商网页 "+PagePath+n.state.Pinned.Case
-	closing := Field("截止时间", form.closingInBeijingTime())
-	n.Section("获取"+documents, Field("时间", "自本公告发布之时起至截止时间"), Field("地点", page),
-		Field("方式", "网上下载，无需登录"), Field("售价", "0 元"))
+	closing := noticeformat.Field("截止时间", form.closingInBeijingTime())
+	n.Section("获取"+documents, noticeformat.Field("时间", "自本公告发布之时起至截止时间"), noticeformat.Field("地点", page),
+		noticeformat.Field("方式", "网上下载，无需登录"), noticeformat.Field("售价", "0 元"))
 	submit := "在" + page + " 注册、登录后网上递交"
 	if len(form.Lots) > 0 {
 		submit += "，每个采购包分别递交"
 	}
-	n.Section(offer+"提交", closing, Field("方式", submit), Field("纸质文件递交地点", oneLine(form.Place)))
+	n.Section(
+		offer+"提交",
+		closing,
+		noticeformat.Field("方式", submit),
+		noticeformat.Field("纸质文件递交地点", oneLine(form.Place)),
+	)
 }
 
 // periodText returns the sentence "N working days from this notice", where N is the rule pack's figure with that key.
@@ -263,22 +278,22 @@ func (n *notice) writeSoleSource() {
 	f := n.form
 	n.Section(
 		"项目信息",
-		Field("采购人", n.posted.Signed),
-		Field("项目编号", n.projectNumber()),
-		Field("项目名称", n.projectTitle()),
-		Field("拟采购的服务的说明", f.Need),
-		Field("服务期限", n.servicePeriodText()),
+		noticeformat.Field("采购人", n.posted.Signed),
+		noticeformat.Field("项目编号", n.projectNumber()),
+		noticeformat.Field("项目名称", n.projectTitle()),
+		noticeformat.Field("拟采购的服务的说明", f.Need),
+		noticeformat.Field("服务期限", n.servicePeriodText()),
 		n.placeRow(),
-		Field("拟采购的服务的预算金额", inYuan(f.Budget)),
-		Field("最高限价", inYuan(f.Ceiling)),
-		Field("采用单一来源采购方式的原因及说明", f.Sole.Reasons),
+		noticeformat.Field("拟采购的服务的预算金额", inYuan(f.Budget)),
+		noticeformat.Field("最高限价", inYuan(f.Ceiling)),
+		noticeformat.Field("采用单一来源采购方式的原因及说明", f.Sole.Reasons),
 	)
 
 	n.Section(
 		"拟定供应商信息",
-		Field("名称", oneLine(f.Sole.Supplier)),
-		Field("统一社会信用代码", f.Sole.Code),
-		Field("地址", oneLine(f.Sole.Address)),
+		noticeformat.Field("名称", oneLine(f.Sole.Supplier)),
+		noticeformat.Field("统一社会信用代码", f.Sole.Code),
+		noticeformat.Field("地址", oneLine(f.Sole.Address)),
 	)
 
 	n.Section("公示期限", blocks.Text(n.periodText("single_notice")))
@@ -292,11 +307,11 @@ func (n *notice) writeSoleSource() {
 	n.Section(
 		"联系方式",
 		blocks.Text("1. 采购人"),
-		f.Contact.Lines().Or(EmptySection),
+		f.Contact.Lines().Or(noticeformat.EmptySection),
 		blocks.Text("2. 财政部门"),
-		f.Finance.Lines().Or(EmptySection),
+		f.Finance.Lines().Or(noticeformat.EmptySection),
 		blocks.Text("3. 采购代理机构"),
-		f.Agency.lines().Or(EmptySection),
+		f.Agency.lines().Or(noticeformat.EmptySection),
 	)
 }
 
@@ -321,13 +336,19 @@ func (n *notice) writeCorrection() (err error) {
 
 	n.Section(
 		"项目基本情况",
-		Field("原公告的采购项目编号", n.projectNumber()),
-		Field("原公告的采购项目名称", n.projectTitle()),
-		Field("首次公告日期", first),
+		noticeformat.Field("原公告的采购项目编号", n.projectNumber()),
+		noticeformat.Field("原公告的采购项目名称", n.projectTitle()),
+		noticeformat.Field("首次公告日期", first),
 	)
 
-	n.Section("更正信息", Field("更正事项", what), Field("原内容", f.ChangeWas), Field("更正内容", f.Change), changes,
-		Field("更正日期", n.day().Long()))
+	n.Section(
+		"更正信息",
+		noticeformat.Field("更正事项", what),
+		noticeformat.Field("原内容", f.ChangeWas),
+		noticeformat.Field("更正内容", f.Change),
+		changes,
+		noticeformat.Field("更正日期", n.day().Long()),
+	)
 	scoring := ""
 	if f.hasOwnScoring() || n.state.ScoringPublished {
 		scoring = f.scoringParagraph(n.state)
@@ -339,7 +360,7 @@ func (n *notice) writeCorrection() (err error) {
 		unchanged = unchangedByClarification
 	}
 
-	n.Section("其他补充事宜", Field(f.offerWord()+"截止时间", f.closingInBeijingTime()),
+	n.Section("其他补充事宜", noticeformat.Field(f.offerWord()+"截止时间", f.closingInBeijingTime()),
 		blocks.Text(unchanged, scoring))
 	n.writeContacts()
 	return nil
@@ -356,15 +377,15 @@ func (f Form) changesSince(was Form, s State) (rows blocks.Body) {
 		{title: "评审办法", old: was.publishedScoringText(s), now: f.publishedScoringText(s)},
 	} {
 		if c.old != c.now {
-			rows = blocks.Join(rows, Field(c.title+"原为", cmp.Or(c.old, EmptySection)),
-				Field(c.title+"现为", cmp.Or(c.now, EmptySection)))
+			rows = blocks.Join(rows, noticeformat.Field(c.title+"原为", cmp.Or(c.old, noticeformat.EmptySection)),
+				noticeformat.Field(c.title+"现为", cmp.Or(c.now, noticeformat.EmptySection)))
 		}
 	}
 	return rows
 }
 
 func (n *notice) writeCancellation() {
-	n.Section("项目基本情况", Field("采购项目编号", n.projectNumber()), Field("采购项目名称", n.projectTitle()))
+	n.Section("项目基本情况", noticeformat.Field("采购项目编号", n.projectNumber()), noticeformat.Field("采购项目名称", n.projectTitle()))
 	n.Section("项目终止的原因", blocks.Text(n.form.voidReason(n.state)))
 	deposits := ""
 	if n.form.Deposit > 0 {

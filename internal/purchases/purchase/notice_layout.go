@@ -7,15 +7,16 @@ import (
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/blocks"
 	"gongzhi/internal/purchases"
+	"gongzhi/internal/purchases/purchase/noticeformat"
 	"gongzhi/rules"
 )
 
 // Lines returns the rows of a contact in a notice.
 func (c Contact) Lines() blocks.Body {
 	return blocks.Join(
-		Field("联系人", oneLine(c.Name)),
-		Field("联系电话", oneLine(c.Phone)),
-		Field("联系地址", oneLine(c.Address)),
+		noticeformat.Field("联系人", oneLine(c.Name)),
+		noticeformat.Field("联系电话", oneLine(c.Phone)),
+		noticeformat.Field("联系地址", oneLine(c.Address)),
 	)
 }
 
@@ -41,11 +42,11 @@ const PagePath = "/gys/cg/"
 
 // notice is a notice of a purchase that is being written.
 type notice struct {
-	Layout
+	noticeformat.Layout
 	posted procedure.Posted
 	form   Form
 	state  State
-	facts  NoticeFacts
+	facts  noticeformat.NoticeFacts
 }
 
 // newNotice returns an empty notice to write, with the form parsed from raw and the state folded from the
@@ -72,29 +73,30 @@ func (n *notice) projectTitle() string { return oneLine(n.form.Title) }
 func (n *notice) servicePeriodText() string { return n.form.From.Long() + "至 " + n.form.Until.Long() }
 
 // placeRow returns the table row that names the communities where the service is given.
-func (n *notice) placeRow() blocks.Body { return Field("服务地点", n.form.Served) }
+func (n *notice) placeRow() blocks.Body { return noticeformat.Field("服务地点", n.form.Served) }
 
 func (n *notice) writeContacts() {
 	c, a := n.form.Contact, n.form.Agency
 	n.Section(
 		"凡对本次公告内容提出询问，请按以下方式联系",
 		blocks.Text("1. 采购人信息"),
-		Field("名称", n.posted.Signed),
-		Field("地址", oneLine(c.Address)),
-		Field("联系方式", oneLine(c.Phone)),
+		noticeformat.Field("名称", n.posted.Signed),
+		noticeformat.Field("地址", oneLine(c.Address)),
+		noticeformat.Field("联系方式", oneLine(c.Phone)),
 		blocks.Text("2. 采购代理机构信息"),
-		a.lines().Or(EmptySection),
+		a.lines().Or(noticeformat.EmptySection),
 		blocks.Text("3. 项目联系方式"),
-		blocks.Join(Field("项目联系人", oneLine(c.Name)), Field("电话", oneLine(c.Phone))).Or(EmptySection),
+		blocks.Join(noticeformat.Field("项目联系人", oneLine(c.Name)), noticeformat.Field("电话", oneLine(c.Phone))).
+			Or(noticeformat.EmptySection),
 	)
 }
 
 // lines returns the rows of a notice with the agency's name, address and phone.
 func (a Agency) lines() blocks.Body {
 	return blocks.Join(
-		Field("名称", oneLine(a.Name)),
-		Field("地址", oneLine(a.Address)),
-		Field("联系方式", oneLine(a.Phone)),
+		noticeformat.Field("名称", oneLine(a.Name)),
+		noticeformat.Field("地址", oneLine(a.Address)),
+		noticeformat.Field("联系方式", oneLine(a.Phone)),
 	)
 }
 

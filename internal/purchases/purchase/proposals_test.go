@@ -10,6 +10,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/purchases"
+	"gongzhi/internal/purchases/purchase/evaluation"
 	"gongzhi/rules"
 )
 
@@ -139,10 +140,10 @@ func TestAnUndecidedSignBlocksTheReportButNotItsCorrection(t *testing.T) {
 	t.Parallel()
 	r := reported(t, rules.Talks)
 	r.Signs = []purchases.Sign{{Key: "contact-81e07185", Text: "甲、乙的联系人相同", Bidders: []string{"甲", "乙"}}}
-	r.finds(Reported, procedure.Block, CodeSign, "甲、乙的联系人相同。请评审人员认定")
+	r.finds(Reported, procedure.Block, evaluation.CodeSign, "甲、乙的联系人相同。请评审人员认定")
 	r.c.IsRecheck = true
 	r.passes(Reported)
-	r.doubts(Reported, CodeSign)
+	r.doubts(Reported, evaluation.CodeSign)
 	r.c.IsRecheck = false
 	r.Signs[0].Decision = purchases.Cleared
 	r.Signs[0].Reason = "同名人"

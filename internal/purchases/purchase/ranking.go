@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"gongzhi/internal/purchases/purchase/evaluation"
 	"gongzhi/rules"
 )
 
@@ -53,13 +54,13 @@ func isScored(c rules.Channel) bool { return c == rules.Tender || c == rules.Tal
 // scoring returns the form's scoring rules. If a share is reserved for small firms, nothing is deducted
 // from their prices.
 func (f Form) scoring(rule rules.PurchaseRule) rules.Scoring {
-	s := rules.Scoring{Channel: f.Channel, Price: FullMarks, Reserved: f.isReserved(), Rounded: rule.Rounded}
+	s := rules.Scoring{Channel: f.Channel, Price: evaluation.FullMarks, Reserved: f.isReserved(), Rounded: rule.Rounded}
 	if f.isCompetitive() {
 		s.Deduction, s.ConsortiumDeduction = f.Deduction, f.consortiumRate()
 	}
 	if isScored(f.Channel) {
 		s.Price = min(max(f.Weight, 0), 100) * 100
-		s.Criteria = f.criteria(FullMarks - s.Price)
+		s.Criteria = f.criteria(evaluation.FullMarks - s.Price)
 	}
 	return s
 }

@@ -8,6 +8,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/purchases"
+	"gongzhi/internal/purchases/purchase/noticeformat"
 	"gongzhi/rules"
 )
 
@@ -145,14 +146,14 @@ func (ch *checker) deriveRestatement() map[string]any {
 	}
 
 	var lines []string
-	var results []CorrectedResult
+	var results []noticeformat.CorrectedResult
 	unrecorded := purchases.UnrecordedRestatements(book, ch.History)
 	for _, m := range book.Milestones {
 		if slices.ContainsFunc(unrecorded, func(c purchases.BookRestatement) bool {
 			return c.Acceptance && c.Milestone == m.Name
 		}) {
 			lines = append(lines, f.correctionText(m, ch.State))
-			results = append(results, CorrectedResult{m.Name, correctedResult(m)})
+			results = append(results, noticeformat.CorrectedResult{m.Name, correctedResult(m)})
 		}
 	}
 

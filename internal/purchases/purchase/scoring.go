@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"gongzhi/internal/purchases"
+	"gongzhi/internal/purchases/purchase/evaluation"
 	"gongzhi/internal/slicex"
 	"gongzhi/rules"
 	"gongzhi/rules/identity"
@@ -237,10 +238,10 @@ func (f Form) rescore(rule rules.PurchaseRule, under rules.Scoring) ([]rules.Sco
 	if err != nil {
 		return nil, err
 	}
-	if own.Price < FullMarks {
+	if own.Price < evaluation.FullMarks {
 		for _, mark := range marks {
 			if mark != nil {
-				mark.Mul(mark, big.NewRat(FullMarks-under.Price, FullMarks-own.Price))
+				mark.Mul(mark, big.NewRat(evaluation.FullMarks-under.Price, evaluation.FullMarks-own.Price))
 			}
 		}
 	}

@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/purchases"
+	"gongzhi/internal/purchases/purchase/noticeformat"
 	"gongzhi/test/findingtest"
 )
 
@@ -232,7 +233,9 @@ func TestACorrectedAcceptanceQuotesItsLastCorrection(t *testing.T) {
 	l := courseOf(t).signed.on("2027-06-02").
 		post(NoticeAccepted).
 		on("2027-06-08").
-		typed(func(f *Form) { f.CorrectedResults = []CorrectedResult{{m.Name, "撤销"}, {"下半年", "别的"}} }).
+		typed(func(f *Form) {
+			f.CorrectedResults = []noticeformat.CorrectedResult{{m.Name, "撤销"}, {"下半年", "别的"}}
+		}).
 		post(NoticeCorrected)
 	require.Equal(t,
 		"首次公告日期：2027年6月2日（周三）\n原内容：送餐：合格；助浴：合格。\n2027年6月8日（周二）曾更正为：撤销\n"+

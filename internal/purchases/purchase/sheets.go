@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"gongzhi/internal/purchases"
+	"gongzhi/internal/purchases/purchase/evaluation"
 	"gongzhi/internal/slicex"
 	"gongzhi/rules"
 	"gongzhi/rules/identity"
@@ -16,7 +17,7 @@ import (
 // criteria returns the form's non-price criteria. If it has none and rest is positive, it returns one criterion
 // worth rest/100 points.
 func (f Form) criteria(rest int64) []rules.Criterion {
-	all := ReadCriteria(f.Criteria)
+	all := evaluation.ReadCriteria(f.Criteria)
 	if len(all) == 0 && rest > 0 {
 		all = []rules.Criterion{{Name: "价格以外的因素", Most: rest}}
 	}
@@ -37,7 +38,7 @@ func PathOfSheetFault(sheets []purchases.Sheet) string {
 // least 10 points lower.
 func (ch *checker) warnOfOutlyingMarks() {
 	const gap = 10_00
-	sheets, _ := ReadSheets(ch.form.validSheets()) // the ranking reports unfinished sheets
+	sheets, _ := evaluation.ReadSheets(ch.form.validSheets()) // the ranking reports unfinished sheets
 	for _, own := range sheets {
 		for i, mark := range own.Marks {
 			var others []int64
@@ -62,7 +63,7 @@ func (f Form) judgeNames() []string {
 // of the valid offers (left) or, without sheets, the entered sums. In a method without scoring every score is 0.
 func (f Form) nonPriceScores(s rules.Scoring, left []rules.Offer) (map[string]*big.Rat, error) {
 	if isScored(f.Channel) && len(f.Sheets) > 0 {
-		sheets, err := ReadSheets(f.validSheets())
+		sheets, err := evaluation.ReadSheets(f.validSheets())
 		if err != nil {
 			return nil, err
 		}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"gongzhi/internal/purchases"
+	"gongzhi/internal/purchases/purchase/evaluation"
 	"gongzhi/rules/identity"
 )
 
@@ -79,11 +80,11 @@ func (ch *checker) standings() purchases.Standings {
 	}
 	low, _ := f.lowOffers(ch.rule) // prices that cannot be compared yet are not low
 	for _, l := range low {
-		RowOf(&s, l.Bidder).Low = l.Text
+		evaluation.RowOf(&s, l.Bidder).Low = l.Text
 	}
 
 	valid := f.selectOffers(func(o Offer) bool { return !o.Void })
-	means := AddSheets(&s, scoring, f.validSheets())
+	means := evaluation.AddSheets(&s, scoring, f.validSheets())
 	if !s.Scored || len(f.Sheets) == 0 {
 		means, _ = f.nonPriceScores(scoring, valid) // without sheets it cannot fail
 	}
@@ -91,10 +92,10 @@ func (ch *checker) standings() purchases.Standings {
 	if f.hasTotals() {
 		f.addTotals(&s, ch.rule, valid)
 	} else {
-		AddScores(&s, scoring, valid, means)
+		evaluation.AddScores(&s, scoring, valid, means)
 	}
 	if ranked, err := f.Ranked(ch.rule); err == nil && !s.Failed {
-		AddRanks(&s, ranked, f.tiedLabels(ch.rule))
+		evaluation.AddRanks(&s, ranked, f.tiedLabels(ch.rule))
 	}
 	return s
 }

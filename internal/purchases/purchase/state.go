@@ -9,6 +9,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/purchases"
+	"gongzhi/internal/purchases/purchase/noticeformat"
 	"gongzhi/rules"
 )
 
@@ -85,7 +86,7 @@ type Round struct {
 // Publication is a notice with the facts that it states. Its At is the real day that its step has named, if any.
 type Publication struct {
 	procedure.PostedNotice
-	Stated NoticeFacts
+	Stated noticeformat.NoticeFacts
 	Round  int // the round's number, from 1
 	// Repeats reports that it is a lot's copy of a notice of the whole purchase.
 	Repeats     bool
@@ -102,8 +103,8 @@ type Announcement struct {
 	procedure.Moment
 	Notice string // the id of its notice
 	Round  int
-	Place  int          // the place in the ranking, from 1
-	Winner *NamedWinner // nil: the notice names nobody
+	Place  int                       // the place in the ranking, from 1
+	Winner *noticeformat.NamedWinner // nil: the notice names nobody
 	SignBy calendar.Date
 	Void   Voiding
 	// retracted is true if a correction has voided the result. That correction may have changed the winning offer.
@@ -459,7 +460,7 @@ func (s *State) endFinals() {
 // addNotice appends a notice to Publications, and applies what it states: an invitation, a result, a contract
 // or a round's end.
 func (s *State) addNotice(n procedure.PostedNotice) error {
-	facts, err := procedure.NoticeFacts[NoticeFacts](n.Event)
+	facts, err := procedure.NoticeFacts[noticeformat.NoticeFacts](n.Event)
 	if err != nil {
 		return err
 	}
@@ -525,7 +526,7 @@ func (s *State) addVersion(p *Publication, stage procedure.Stage) {
 }
 
 // publicFiles returns the attachments of the last answer to a stage, if its notice makes them public.
-func (s *State) publicFiles(facts NoticeFacts, stage procedure.Stage) []string {
+func (s *State) publicFiles(facts noticeformat.NoticeFacts, stage procedure.Stage) []string {
 	if !facts.Files {
 		return nil
 	}

@@ -10,6 +10,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/purchases"
+	"gongzhi/internal/purchases/purchase/noticeformat"
 	"gongzhi/rules"
 )
 
@@ -155,10 +156,10 @@ func TestFormerNoticesHaveTheSameFacts(t *testing.T) {
 	corrected := purchases.BookedMilestone{Name: "上半年"}
 	f.Corrected = []string{f.correctionText(corrected, State{})}
 
-	f.CorrectedResults = []CorrectedResult{{corrected.Name, correctedResult(corrected)}}
+	f.CorrectedResults = []noticeformat.CorrectedResult{{corrected.Name, correctedResult(corrected)}}
 	attached := answeredWith(t, Contract.Name, nil)
 	attached.Files = []string{"contract.pdf"}
-	for what, want := range map[string]NoticeFacts{
+	for what, want := range map[string]noticeformat.NoticeFacts{
 		NoticeIntent:    {},
 		NoticeStart:     {Scoring: true},
 		NoticeChange:    {Scoring: true},
@@ -173,13 +174,13 @@ func TestFormerNoticesHaveTheSameFacts(t *testing.T) {
 	}
 
 	present, former := recordedNotice(t, f, "result-1")
-	require.Equal(t, NoticeFacts{
+	require.Equal(t, noticeformat.NoticeFacts{
 		Files:  true,
-		Winner: &NamedWinner{"丙", codeD, "丙", 912_000_00},
+		Winner: &noticeformat.NamedWinner{"丙", codeD, "丙", 912_000_00},
 	}, folded(t, present).Publications[0].Stated)
-	require.Equal(t, NoticeFacts{
+	require.Equal(t, noticeformat.NoticeFacts{
 		Files:  true,
-		Winner: &NamedWinner{Supplier: "丙"},
+		Winner: &noticeformat.NamedWinner{Supplier: "丙"},
 	}, folded(t, former).Publications[0].Stated)
 }
 

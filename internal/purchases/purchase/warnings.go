@@ -3,6 +3,7 @@ package purchase
 import (
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/hook"
+	"gongzhi/internal/purchases/purchase/evaluation"
 	"gongzhi/rules"
 )
 
@@ -25,9 +26,19 @@ func warnedStages() hook.WarnedStages {
 	warned.Limit(append(reviews, Change, Award), "purchase.barrier", "purchase.change_mentions")
 
 	// What is in doubt about an offer or a judge is settled when the supplier is chosen.
-	warned.Limit([]procedure.Stage{Opening, Evaluation, Award},
-		codeSmallCode, codeColluded, CodeSign, rules.CodeLowReview, "purchase.bidder_kept", "purchase.challenged",
-		"purchase.declined", "purchase.count_opens", codeLeftOut, "purchase.own_expert")
+	warned.Limit(
+		[]procedure.Stage{Opening, Evaluation, Award},
+		codeSmallCode,
+		codeColluded,
+		evaluation.CodeSign,
+		rules.CodeLowReview,
+		"purchase.bidder_kept",
+		"purchase.challenged",
+		"purchase.declined",
+		"purchase.count_opens",
+		codeLeftOut,
+		"purchase.own_expert",
+	)
 
 	warned.Limit([]procedure.Stage{Signature, Acceptance, Payment, FinalAccount},
 		"purchase.advance", "purchase.performance_bond", "purchase.rhythm", "purchase.early_part", "purchase.last_part")

@@ -8,6 +8,7 @@ import (
 	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/purchases"
 	"gongzhi/internal/purchases/purchase"
+	"gongzhi/internal/purchases/purchase/noticeformat"
 )
 
 // This file writes the public notice of the finance department's decision on a supplier's complaint (投诉).
@@ -57,12 +58,12 @@ func writeNotice(notice procedure.Posted, raw []byte, before []procedure.Event) 
 
 	return procedure.Content{
 		Body: blocks.Join(
-			purchase.Field("投诉编号", s.Pinned.Case),
-			purchase.Field("采购编号", f.Purchase),
-			purchase.Field("投诉人", f.By),
-			purchase.Field("采购人", facts.BuyerName),
-			purchase.Field("收到投诉的日期", f.Received.Long()),
-			purchase.Field("处理依据", lawBuy+"第五十六条、"+lawProtests),
+			noticeformat.Field("投诉编号", s.Pinned.Case),
+			noticeformat.Field("采购编号", f.Purchase),
+			noticeformat.Field("投诉人", f.By),
+			noticeformat.Field("采购人", facts.BuyerName),
+			noticeformat.Field("收到投诉的日期", f.Received.Long()),
+			noticeformat.Field("处理依据", lawBuy+"第五十六条、"+lawProtests),
 		),
 	}, nil
 }

@@ -12,6 +12,7 @@ import (
 	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/purchases"
 	"gongzhi/internal/purchases/purchase"
+	"gongzhi/internal/purchases/purchase/noticeformat"
 	"gongzhi/rules"
 )
 
@@ -96,7 +97,7 @@ func (intake) WriteNotice(notice procedure.Posted, raw []byte, before []procedur
 		row("未比价或未签订合同的理由", f.WhyUnmet)
 	}
 
-	return procedure.Content{Body: blocks.Join(body, purchase.DisplayRow(notice))}, nil
+	return procedure.Content{Body: blocks.Join(body, noticeformat.DisplayRow(notice))}, nil
 }
 
 // endReason returns in Chinese, for the termination notice, why a purchase ended early. It never quotes an

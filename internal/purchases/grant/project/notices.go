@@ -8,6 +8,7 @@ import (
 	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/purchases"
 	"gongzhi/internal/purchases/purchase"
+	"gongzhi/internal/purchases/purchase/noticeformat"
 	"gongzhi/rules"
 )
 
@@ -63,7 +64,7 @@ func (intake) WriteNotice(_ procedure.Posted, raw []byte, before []procedure.Eve
 		}
 	}
 
-	numbers := blocks.Join(purchase.Field("项目编号", s.Pinned.Case), purchase.Field("征集编号", f.Call))
+	numbers := blocks.Join(noticeformat.Field("项目编号", s.Pinned.Case), noticeformat.Field("征集编号", f.Call))
 	return procedure.Content{
 		Body: blocks.Join(blocks.Text(ended), purchase.VerdictRows(f.Checked), blocks.Text(lines...), numbers),
 	}, nil

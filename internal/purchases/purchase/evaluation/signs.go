@@ -1,4 +1,4 @@
-package purchase
+package evaluation
 
 import (
 	"slices"

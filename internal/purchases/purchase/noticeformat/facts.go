@@ -1,4 +1,4 @@
-package purchase
+package noticeformat
 
 // NoticeFacts are the values in a public notice that later steps depend on. They are stored with the notice, so that
 // no code has to parse its wording.

@@ -1,4 +1,4 @@
-package purchase
+package barrier
 
 import "regexp"
 

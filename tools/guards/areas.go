@@ -55,7 +55,7 @@ var areas = []area{
 		model: "purchase",
 		layers: [][]string{
 			{"rules/purchase*.go"},
-			{"internal/purchases/purchase/*.go", "internal/purchases/planning/*.go"},
+			{"internal/purchases/purchase/*.go", "internal/purchases/purchase/*/*.go", "internal/purchases/planning/*.go"},
 			{"workflows/purchases/purchase*.go", "workflows/purchases/former*.go"},
 		},
 	},

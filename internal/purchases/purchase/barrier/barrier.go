@@ -1,3 +1,5 @@
+// Package barrier scans a text of a purchase for conditions that unfairly exclude suppliers, such as admitting only
+// local firms. The code calls such a condition a barrier. Begin with [Find].
 package barrier
 
 import "regexp"

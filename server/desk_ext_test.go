@@ -208,5 +208,5 @@ func TestADamagedTaskStopsNoSignIn(t *testing.T) {
 
 	_, err := w.App.Cases.RecusedUsers(t.Context(), []string{"XW-ZR-2026-014"})
 	require.NoError(t, err, "the digests need the recusals of the other cases")
-	require.ErrorContains(t, w.App.Cases.Reseat(t.Context()), "办件 XW-ZR-2026-014")
+	require.ErrorContains(t, w.App.Cases.Reseater().Reseat(t.Context()), "办件 XW-ZR-2026-014")
 }

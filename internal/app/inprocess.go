@@ -111,7 +111,7 @@ func NewInProcess(
 		App:        a,
 		Handler:    api.Handler(),
 		Cases:      built.cases,
-		Reseat:     built.cases.Reseat,
+		Reseat:     built.cases.Reseater().Reseat,
 		Activities: acts,
 		Detectors:  a.newSweep(built).Detectors,
 		Duties:     built.cases.Duties().NextBatch,

@@ -44,7 +44,10 @@ func (a *App) startWorkers(
 	}
 
 	chores := built.housekeepingActivities(eng)
-	watch := &activities.Watch{Sweeper: a.newSweep(built), Seater: worker.NewRecordedSeater(built.cases, s, time.Now)}
+	watch := &activities.Watch{
+		Sweeper: a.newSweep(built),
+		Seater:  worker.NewRecordedSeater(built.cases.Reseater(), s, time.Now),
+	}
 	batches, acts := built.batchActivities(), a.caseActivities(built)
 	around := []interceptor.WorkerInterceptor{worker.NewFaultRecorder(s, time.Now, a.log)}
 	if a.faults != nil {

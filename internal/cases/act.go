@@ -106,7 +106,7 @@ func (s *Service) attemptOnTask(
 	result.Notes = prepared.notes
 
 	if action.Preparation != nil {
-		s.markSubmitted(ctx, byAssistant, prepared.Case.Number)
+		s.Preparations().MarkSubmitted(ctx, byAssistant, prepared.Case.Number)
 	}
 	isAnswerWithForm := prepared.Command.Action == procedure.ActAnswer && len(prepared.Input.form) > 0
 	if result.State == record.CommandDone && isAnswerWithForm {

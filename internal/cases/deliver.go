@@ -171,7 +171,7 @@ func (s *Service) deliverWith(
 	}
 
 	if t != nil && s.ProcedureOfTask(*t).EndsOffices {
-		s.StaffChanged(ctx)
+		s.Reseater().StaffChanged(ctx)
 	}
 	kase, err := s.Access.VisibleCase(ctx, c.Case)
 

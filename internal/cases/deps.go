@@ -15,6 +15,7 @@ import (
 	"gongzhi/internal/cases/debts"
 	"gongzhi/internal/cases/invoices"
 	"gongzhi/internal/cases/printing"
+	"gongzhi/internal/cases/reseating"
 	"gongzhi/internal/cases/sweep"
 	"gongzhi/internal/clock"
 	"gongzhi/internal/document"
@@ -46,7 +47,7 @@ type Service struct {
 	Engine    Engine
 	// Assessor is the service of package corrections, which is built on this one.
 	Assessor  Assessor
-	Reseating Reseating
+	Reseating reseating.Lists
 	Settings  sweep.Settings
 
 	Catalog func() []procedure.Procedure

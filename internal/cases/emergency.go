@@ -8,6 +8,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases/awaited"
+	"gongzhi/internal/cases/preparations"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/wording"
 	"gongzhi/internal/record"
@@ -94,7 +95,7 @@ func (s *Service) ListLapseDuties(ctx context.Context, c record.Case, last calen
 	if err != nil {
 		return nil, err
 	}
-	codes := listUnitsAboveStreets(units, func(u record.Unit) bool {
+	codes := preparations.ListUnitsAboveStreets(units, func(u record.Unit) bool {
 		return u.Code != c.Unit && access.DistrictOf(u.Code, units) == c.District
 	})
 	slices.Sort(codes)

@@ -82,7 +82,7 @@ func (s *Service) UsableFiles(ctx context.Context, ids []string) ([]record.Attac
 		if slices.ContainsFunc(files, func(a record.Attachment) bool { return a.ID == id && a.By == who.User.ID }) {
 			continue
 		}
-		if handed, err := s.IsPreparationFile(ctx, id); err != nil {
+		if handed, err := s.Preparations().HasFile(ctx, id); err != nil {
 			return nil, err
 		} else if !handed {
 			return nil, unknown

@@ -14,8 +14,8 @@ import (
 // The subject of an open case may cease to exist, for example when its community is merged into another. This file
 // reports that to the case's workflow, and blocks other answers while somebody decides whether the case goes on.
 
-// listKindsThatCanLoseSubject returns the kinds whose intake has FindGone.
-func (s *Service) listKindsThatCanLoseSubject() (kinds []procedure.Kind) {
+// ListKindsThatCanLoseSubject returns the kinds whose intake has FindGone.
+func (s *Service) ListKindsThatCanLoseSubject() (kinds []procedure.Kind) {
 	for kind, intake := range s.Intakes {
 		if intake.FindGone != nil {
 			kinds = append(kinds, kind)

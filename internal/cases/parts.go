@@ -7,7 +7,9 @@ import (
 	"gongzhi/internal/cases/debts"
 	"gongzhi/internal/cases/duties"
 	"gongzhi/internal/cases/invoices"
+	"gongzhi/internal/cases/preparations"
 	"gongzhi/internal/cases/printing"
+	"gongzhi/internal/cases/reseating"
 )
 
 // This file builds the small services of the packages below this one. They hold no state apart from the caches of
@@ -69,6 +71,26 @@ func (loaded Loaded) InvoiceClaim() invoices.Claim {
 	return invoices.Claim{Proc: loaded.Proc, Case: loaded.Case, Tasks: loaded.Tasks}
 }
 
+// Preparations returns the service that keeps what assistants have drafted.
+func (s *Service) Preparations() preparations.Service {
+	service := preparations.Service{
+		Access: s.Access,
+		Cases:  s,
+		Reader: s.Reader,
+		Lists:  s.Lists,
+		Drafts: s.Drafts,
+		Duties: s.Duties(),
+		Clock:  s.Clock,
+		Logger: s.Logger,
+	}
+	for _, e := range s.Extensions {
+		if e.Secretariat != nil {
+			service.Secretaries = append(service.Secretaries, e.Secretariat.Role)
+		}
+	}
+	return service
+}
+
 // Printing returns the service that fills the templates of documents.
 func (s *Service) Printing() printing.Service {
 	return printing.Service{
@@ -79,5 +101,19 @@ func (s *Service) Printing() printing.Service {
 		Training:  s.Training,
 		FindKind:  s.DocumentKind,
 		WordOnly:  &s.wordOnlyTemplates,
+	}
+}
+
+// Reseater returns the service that passes over the open cases when posts change.
+func (s *Service) Reseater() reseating.Service {
+	return reseating.Service{
+		Access:   s.Access,
+		Cases:    s,
+		Lists:    s.Reseating,
+		People:   s.People,
+		Settings: s.Settings,
+		Budget:   SendBudget,
+		Clock:    s.Clock,
+		Logger:   s.Logger,
 	}
 }

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"gongzhi/internal/access"
-	"gongzhi/internal/platform/idempotency"
+	"gongzhi/internal/cases/preparations"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
@@ -20,14 +20,6 @@ const maxPreparableTasks = 200
 
 var errNotAssistant = procedure.Errorf(procedure.Forbidden, "preparation.not_assistant",
 	"您无法为本待办代拟意见：待办已办理、不由本单位负责人办理，或需填写仅办理岗位可查看的字段。")
-
-// errTaken refuses to replace p, which somebody else has written.
-func errTaken(p record.Preparation) *procedure.Error {
-	return procedure.Conflictf("preparation.taken", "%s已代拟本待办，待%s签发。", p.ByName, p.Role.Title())
-}
-
-// preparationID returns the id of a task's preparation. A task has at most one.
-func preparationID(task string) string { return idempotency.SubKey("preparation", task) }
 
 // signerForTask returns a principal with which the user, an assistant (代拟), can check an answer as t's holder would
 // give it. It returns nil unless the user assists that post and t is open, not the user's own, not assigned by name and
@@ -88,7 +80,7 @@ func (s *Service) preparableTasks(ctx context.Context) ([]record.Task, error) {
 		return nil, nil
 	}
 
-	prepared, err := s.unitPreparations(ctx)
+	prepared, err := s.Preparations().OfUnits(ctx)
 	user := access.From(ctx).User.ID
 	tasks = slices.DeleteFunc(tasks, func(t record.Task) bool {
 		return answerable[t.ID] || slices.ContainsFunc(prepared, func(p record.Preparation) bool {
@@ -194,10 +186,10 @@ func (s *Service) PreparingDetail(ctx context.Context, task string) (*CaseDetail
 		v.UI = filled.UI
 	}
 
-	p, err := s.findReadablePreparation(ctx, preparationID(task))
+	p, err := s.Preparations().FindReadable(ctx, preparations.IDOfTask(task))
 	if err == nil && p.State != record.PreparationSubmitted {
 		loaded.Reading(ctx).NoteForm(p.Content.Form)
-		v.Preparation, err = s.preparationView(ctx, p)
+		v.Preparation, err = s.Preparations().View(ctx, p)
 		return d, err
 	} else if err != nil && procedure.AsError(err) == nil {
 		return nil, err
@@ -226,7 +218,7 @@ func (s *Service) restoreHiddenFields(
 
 // PrepareAnswer validates an assistant's answer as if the task's holder gave it, and stores it as a preparation for the
 // holder to submit. It replaces the task's earlier preparation, but refuses if another assistant's is still waiting.
-func (s *Service) PrepareAnswer(ctx context.Context, task string, b TaskAction) (*PreparationView, error) {
+func (s *Service) PrepareAnswer(ctx context.Context, task string, b TaskAction) (*preparations.PreparationView, error) {
 	loaded, t, err := s.LoadTask(ctx, task)
 	if err != nil {
 		return nil, err
@@ -241,7 +233,7 @@ func (s *Service) PrepareAnswer(ctx context.Context, task string, b TaskAction) 
 	}
 
 	p := record.Preparation{
-		ID:    preparationID(task),
+		ID:    preparations.IDOfTask(task),
 		Unit:  t.Holder.Unit,
 		Role:  t.Holder.Role,
 		Kind:  t.Kind,
@@ -285,18 +277,22 @@ func (s *Service) PrepareAnswer(ctx context.Context, task string, b TaskAction) 
 
 	if i := slices.IndexFunc(all, func(old record.Preparation) bool { return old.ID == p.ID }); i >= 0 {
 		if old := all[i]; old.State == record.PreparationWaiting && old.By != loaded.Who.User.ID {
-			return nil, errTaken(old)
+			return nil, preparations.TakenError(old)
 		}
 		p.Version = all[i].Version
 	}
 
-	return s.saveForSigner(ctx, p)
+	return s.Preparations().SaveForSigner(ctx, p)
 }
 
 // loadPreparedAnswer returns the answer to t that an assistant prepared and that waits for the user to submit it, or
 // nil. It adds to the prepared form the stored values of the fields that the assistant could not read and the user can.
-func (s *Service) loadPreparedAnswer(ctx context.Context, loaded Loaded, t record.Task) (*PreparationView, error) {
-	p, err := s.findReadablePreparation(ctx, preparationID(t.ID))
+func (s *Service) loadPreparedAnswer(
+	ctx context.Context,
+	loaded Loaded,
+	t record.Task,
+) (*preparations.PreparationView, error) {
+	p, err := s.Preparations().FindReadable(ctx, preparations.IDOfTask(t.ID))
 	if procedure.AsError(err) != nil || (err == nil && (p.State != record.PreparationWaiting || t.Holder.User != "")) {
 		return nil, nil
 	}
@@ -336,7 +332,7 @@ func (s *Service) loadPreparedAnswer(ctx context.Context, loaded Loaded, t recor
 	}
 
 	loaded.Reading(ctx).NoteForm(p.Content.Form)
-	return s.preparationView(ctx, p)
+	return s.Preparations().View(ctx, p)
 }
 
 // creditPreparer records the author of the preparation ref in c's actor, and returns the preparation. It refuses if c
@@ -344,14 +340,14 @@ func (s *Service) loadPreparedAnswer(ctx context.Context, loaded Loaded, t recor
 func (s *Service) creditPreparer(
 	ctx context.Context, c *procedure.Command, ref PreparationRef,
 ) (record.Preparation, error) {
-	p, err := s.findReadablePreparation(ctx, ref.ID)
+	p, err := s.Preparations().FindReadable(ctx, ref.ID)
 	switch {
 	case err != nil:
 		return p, err
 	case p.Task != c.Task || c.Action != procedure.ActAnswer:
-		return p, errNoPreparation
+		return p, preparations.ErrNotFound
 	case p.Version != ref.Version:
-		return p, errPreparationChanged
+		return p, preparations.ErrChanged
 	}
 	setPreparer(&c.Actor, p)
 	c.Minutes = p.Sheet != nil

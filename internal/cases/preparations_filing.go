@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/cases/preparations"
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/hook"
@@ -92,7 +93,7 @@ func (s *Service) signerIntake(ctx context.Context, kind procedure.Kind) (hook.I
 // PrepareFiling validates an assistant's filing as if the signer filed it, and stores it as a preparation for
 // the signer to submit. It overwrites the user's earlier preparation in.Replaces, if that is set, and deletes
 // the draft in.Draft.
-func (s *Service) PrepareFiling(ctx context.Context, in PreparedFiling) (*PreparationView, error) {
+func (s *Service) PrepareFiling(ctx context.Context, in PreparedFiling) (*preparations.PreparationView, error) {
 	intake, who, err := s.signerIntake(ctx, in.Kind)
 	if err != nil {
 		return nil, err
@@ -107,14 +108,14 @@ func (s *Service) PrepareFiling(ctx context.Context, in PreparedFiling) (*Prepar
 	}
 
 	if in.Replaces != nil {
-		old, err := s.findReadablePreparation(ctx, in.Replaces.ID)
+		old, err := s.Preparations().FindReadable(ctx, in.Replaces.ID)
 		switch {
 		case err != nil:
 			return nil, err
 		case old.By != who.Actor.User || old.Task != "" || old.Unit != p.Unit:
-			return nil, errNoPreparation
+			return nil, preparations.ErrNotFound
 		case old.State == record.PreparationSubmitted:
-			return nil, errSubmitted(old)
+			return nil, preparations.SubmittedError(old)
 		}
 		p.ID, p.Version = old.ID, in.Replaces.Version
 	}
@@ -140,7 +141,7 @@ func (s *Service) PrepareFiling(ctx context.Context, in PreparedFiling) (*Prepar
 	}
 
 	p.Title, p.Content.Papers = title, record.AppendAttachmentIDs(nil, papers)
-	v, err := s.saveForSigner(ctx, p)
+	v, err := s.Preparations().SaveForSigner(ctx, p)
 	if err == nil {
 		s.dropDraft(ctx, in.Draft)
 	}
@@ -151,16 +152,16 @@ func (s *Service) PrepareFiling(ctx context.Context, in PreparedFiling) (*Prepar
 // startPrepared files a case from a preparation, and marks that as submitted. Its id is the idempotency key, so it
 // is filed only once.
 func (s *Service) startPrepared(ctx context.Context, call idempotency.Call, in CaseInput) (*FilingResult, error) {
-	all, err := s.unitPreparations(ctx)
-	p, err := findPreparation(all, err, in.Preparation.ID)
+	all, err := s.Preparations().OfUnits(ctx)
+	p, err := preparations.Find(all, err, in.Preparation.ID)
 	switch {
 	case err != nil:
 		return nil, err
-	case !canSubmitPreparation(access.From(ctx), p) || p.Task != "" || p.Kind != in.Kind ||
+	case !preparations.CanSubmit(access.From(ctx), p) || p.Task != "" || p.Kind != in.Kind ||
 		p.State == record.PreparationReturned:
-		return nil, errNoPreparation
+		return nil, preparations.ErrNotFound
 	case p.State == record.PreparationWaiting && p.Version != in.Preparation.Version:
-		return nil, errPreparationChanged
+		return nil, preparations.ErrChanged
 	}
 
 	call.Key = "preparation." + p.ID
@@ -174,7 +175,7 @@ func (s *Service) startPrepared(ctx context.Context, call idempotency.Call, in C
 		return s.FileApplication(ctx, Application{CaseInput: in, Call: call, Intake: intake, Filer: who})
 	})
 	if errors.Is(err, ErrKeyReused) && p.State == record.PreparationSubmitted {
-		err = errSubmitted(p)
+		err = preparations.SubmittedError(p)
 	}
 
 	if err != nil {
@@ -182,7 +183,7 @@ func (s *Service) startPrepared(ctx context.Context, call idempotency.Call, in C
 	}
 	out, err := s.StartStored(ctx, *stored, in.Draft)
 	if err == nil && p.State == record.PreparationWaiting {
-		s.markSubmitted(ctx, p, out.Number)
+		s.Preparations().MarkSubmitted(ctx, p, out.Number)
 	}
 
 	return out, err

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/cases/casestest"
+	"gongzhi/internal/cases/preparations"
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
@@ -20,7 +21,7 @@ func TestADeputySubmitsAPreparedAnswerButNoFiling(t *testing.T) {
 	t.Parallel()
 	may := func(task string) sampleRule[bool] {
 		prepared := record.Preparation{Unit: "street", Role: procedure.StreetHead, Task: task}
-		return ruleOf(t, func(s *sample) bool { return canSubmitPreparation(s.Who, prepared) })
+		return ruleOf(t, func(s *sample) bool { return preparations.CanSubmit(s.Who, prepared) })
 	}
 	may("").gives(true, "the signer files", asHead)
 	may("").gives(false, "his deputy files", asHead, asDeputy)
@@ -60,7 +61,7 @@ func answerIsPrepared(w *workplace) {
 	w.Appoint("lin", "street", procedure.Assistant)
 	store := &preparationStore{Reader: w.service.Reader, Drafts: w.service.Drafts}
 	store.all = []record.Preparation{{
-		ID:      preparationID(w.Review().ID),
+		ID:      preparations.IDOfTask(w.Review().ID),
 		Version: 3,
 		State:   record.PreparationWaiting,
 		Unit:    "street",
@@ -173,7 +174,7 @@ func TestWhoReturnsAPreparation(t *testing.T) {
 	by := func(user, reason string) workplaceRule[string] {
 		return serviceRuleOf(t, func(w *workplace) (string, error) {
 			want := *w.prepared()
-			err := w.service.ReturnPreparation(w.As(t, user), want.ID, reason)
+			err := w.service.Preparations().Return(w.As(t, user), want.ID, reason)
 			if err == nil {
 				want.State = record.PreparationReturned
 				want.Signer = user
@@ -292,7 +293,7 @@ func TestWhenTheSignerIsShownAPreparedAnswer(t *testing.T) {
 func TestANewPreparationClearsOnlyTheObsoleteOnes(t *testing.T) {
 	t.Parallel()
 	rule := serviceRuleOf(t, func(w *workplace) (int, error) {
-		_, err := w.service.saveForSigner(w.As(t, "he"), record.Preparation{ID: "filing", Kind: "grant"})
+		_, err := w.service.Preparations().SaveForSigner(w.As(t, "he"), record.Preparation{ID: "filing", Kind: "grant"})
 		return len(w.preparations()), err
 	}, answerIsPrepared)
 

@@ -53,6 +53,19 @@ func (s *Service) hasConfirmingTask(desk record.Desk) bool {
 	})
 }
 
+// CompareWithStaff brings a case up to date with the staff, given its open tasks. It also ends the tasks that are
+// ready, and reports a subject that has gone.
+func (s *Service) CompareWithStaff(ctx context.Context, desk record.Desk, staffing procedure.Staffing) error {
+	number := desk.Case.Number
+	changes, err := s.seatChanges(ctx, desk, staffing)
+	if len(changes) > 0 || s.hasConfirmingTask(desk) { // the tasks that have been answered matter too
+		err = s.reseatCase(ctx, number, staffing)
+	}
+
+	s.sweepReadyTasks(ctx, desk)
+	return errors.Join(err, s.reportGone(ctx, desk.Case.Kind, number))
+}
+
 // reseatCase sends the reseat commands that bring one case's tasks up to date with today's posts and recusals.
 func (s *Service) reseatCase(ctx context.Context, number string, staffing procedure.Staffing) error {
 	desk, err := s.Reader.CurrentDesk(ctx, access.Everything, number)

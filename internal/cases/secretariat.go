@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/access"
+	"gongzhi/internal/cases/preparations"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 )
@@ -42,56 +42,7 @@ func (loaded Loaded) secretaryActor() (procedure.Actor, bool) {
 	if loaded.secretariat == nil {
 		return loaded.Who.Actor(), false
 	}
-	return findActorInDistrict(loaded.Who, loaded.secretariat.Role, loaded.Case.District, loaded.Case.Kind)
-}
-
-// findActorInDistrict returns the user as an actor with a role in any unit of a district, or the active post and false.
-func findActorInDistrict(
-	who *access.Principal, role procedure.Role, district string, kind procedure.Kind,
-) (procedure.Actor, bool) {
-	for _, post := range who.AllPosts() {
-		actor, holds := who.ActorFor(procedure.Holder{Unit: post.Unit, Role: role}, kind)
-		if holds && access.DistrictOf(post.Unit, who.Units()) == district {
-			return actor, true
-		}
-	}
-	return who.Actor(), false
-}
-
-// isOfSecretariat reports whether p is the result of a meeting, and the user works in its secretariat. If several units
-// of a district have that office, they share their results.
-func isOfSecretariat(who *access.Principal, p record.Preparation) bool {
-	if p.Sheet == nil {
-		return false
-	}
-	office := p.Sheet.Office
-	_, holds := findActorInDistrict(who, office.Role, access.DistrictOf(office.Unit, who.Units()), p.Kind)
-	return holds
-}
-
-// listUnitsOfSheets returns the units for which the user may have entered results. Only a secretariat has any.
-func (s *Service) listUnitsOfSheets(who *access.Principal) (codes []string) {
-	for _, e := range s.Extensions {
-		for _, post := range who.AllPosts() {
-			if e.Secretariat != nil && post.Carries(e.Secretariat.Role) {
-				district := access.DistrictOf(post.Unit, who.Units())
-				codes = append(codes, listUnitsAboveStreets(who.Units(), func(u record.Unit) bool {
-					return u.District == district || u.District == ""
-				})...)
-			}
-		}
-	}
-	return codes
-}
-
-// listUnitsAboveStreets returns the codes of the wanted units that are neither streets nor communities.
-func listUnitsAboveStreets(units record.Tree, isWanted func(record.Unit) bool) (codes []string) {
-	for code, u := range units {
-		if u.Level != procedure.Street && u.Level != procedure.Community && isWanted(u) {
-			codes = append(codes, code)
-		}
-	}
-	return codes
+	return preparations.FindActorInDistrict(loaded.Who, loaded.secretariat.Role, loaded.Case.District, loaded.Case.Kind)
 }
 
 // closeReviewActions returns a list with the one action that closes the review, or nil if the procedure has no

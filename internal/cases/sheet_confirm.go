@@ -6,6 +6,7 @@ import (
 	"errors"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/cases/preparations"
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
@@ -30,11 +31,11 @@ func (s *Service) ConfirmResult(
 		return nil, err
 	}
 	if current != fingerprint {
-		return nil, procedure.Conflictf(errPreparationChanged.Code, "登记的结果或申请内容已有改动，请重新核对后确认。")
+		return nil, procedure.Conflictf(preparations.ErrChanged.Code, "登记的结果或申请内容已有改动，请重新核对后确认。")
 	}
 
 	result, err := s.answerWithEntry(ctx, call, p)
-	if refusal := procedure.AsError(err); refusal != nil && refusal.Code != errPreparationChanged.Code {
+	if refusal := procedure.AsError(err); refusal != nil && refusal.Code != preparations.ErrChanged.Code {
 		s.returnRefusedEntry(ctx, p, refusal)
 	}
 	return result, err
@@ -42,17 +43,17 @@ func (s *Service) ConfirmResult(
 
 // findEntryToConfirm returns the latest result of a case that waits for the user.
 func (s *Service) findEntryToConfirm(ctx context.Context, number string) (record.Preparation, error) {
-	readable, err := s.readablePreparations(ctx)
+	readable, err := s.Preparations().Readable(ctx)
 	if err != nil {
 		return record.Preparation{}, err
 	}
 
 	p, found := slicex.Find(readable, func(p record.Preparation) bool {
 		isWaiting := p.Sheet != nil && p.Case == number && p.State == record.PreparationWaiting
-		return isWaiting && canSubmitPreparation(access.From(ctx), p)
+		return isWaiting && preparations.CanSubmit(access.From(ctx), p)
 	})
 	if !found {
-		return p, procedure.Errorf(procedure.NotFound, errNoPreparation.Code, "本件没有待您确认的结果，可能已被撤回或办理。")
+		return p, procedure.Errorf(procedure.NotFound, preparations.ErrNotFound.Code, "本件没有待您确认的结果，可能已被撤回或办理。")
 	}
 	return p, nil
 }
@@ -92,9 +93,9 @@ func (s *Service) answerWithEntry(
 // returnRefusedEntry sends p back to its office, unless its task has ended, which the sheet shows anyway. A failure is
 // only logged: the user must get the refusal, and p then still waits.
 func (s *Service) returnRefusedEntry(ctx context.Context, p record.Preparation, refusal *procedure.Error) {
-	isGone, err := s.isObsolete(ctx, p)
+	isGone, err := s.Preparations().IsObsolete(ctx, p)
 	if err == nil && !isGone {
-		err = s.returnToAuthor(ctx, p, "未能确认。"+refusal.Message)
+		err = s.Preparations().ReturnToAuthor(ctx, p, "未能确认。"+refusal.Message)
 	}
 	if err != nil {
 		s.Logger.WarnContext(ctx, "refused result could not be returned", "case", p.Case, "error", err)

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/cases/preparations"
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
@@ -63,7 +64,7 @@ func (s *Service) deferCase(
 
 // deleteEntry deletes the result that is entered for a task, if there is one. An assistant's preparation stays.
 func (s *Service) deleteEntry(ctx context.Context, task record.Task) error {
-	entry, err := s.findReadablePreparation(ctx, preparationID(task.ID))
+	entry, err := s.Preparations().FindReadable(ctx, preparations.IDOfTask(task.ID))
 	switch {
 	case procedure.IsNotFound(err):
 		return nil

@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
+	"gongzhi/internal/cases/preparations"
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
@@ -77,7 +78,7 @@ func (s *Service) EnterResult(ctx context.Context, call idempotency.Call, number
 	if p.Content.Files, err = s.copyAttachments(ctx, in.Files); err != nil {
 		return err
 	}
-	_, err = s.saveForSigner(ctx, p)
+	_, err = s.Preparations().SaveForSigner(ctx, p)
 	return err
 }
 
@@ -211,7 +212,7 @@ func (loaded Loaded) newEntry(
 	task record.Task, by procedure.Actor, day calendar.Date, in EntryInput,
 ) record.Preparation {
 	return record.Preparation{
-		ID:    preparationID(task.ID),
+		ID:    preparations.IDOfTask(task.ID),
 		Unit:  task.Holder.Unit,
 		Role:  task.Holder.Role,
 		Kind:  task.Kind,
@@ -254,7 +255,7 @@ func (s *Service) replaceEntry(
 	task record.Task,
 	p record.Preparation,
 ) (record.Preparation, error) {
-	units := append(s.listUnitsOfSheets(access.From(ctx)), p.Unit)
+	units := append(s.Preparations().ListUnitsOfAgendas(access.From(ctx)), p.Unit)
 	all, err := s.Reader.Preparations(ctx, units, task.OpenedAt)
 	if err != nil {
 		return p, err
@@ -269,7 +270,7 @@ func (s *Service) replaceEntry(
 		return p, s.Drafts.DeletePreparation(ctx, old.ID)
 	}
 	if old.Sheet == nil && old.State == record.PreparationWaiting {
-		return p, errTaken(old)
+		return p, preparations.TakenError(old)
 	}
 
 	p.Version = old.Version

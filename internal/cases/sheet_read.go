@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/cases/preparations"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/record"
@@ -57,7 +58,7 @@ const entryVoid = "void"
 
 // CasesWithEntries returns the numbers of the cases with an unconfirmed result that the user may read.
 func (s *Service) CasesWithEntries(ctx context.Context) ([]string, error) {
-	readable, err := s.readablePreparations(ctx)
+	readable, err := s.Preparations().Readable(ctx)
 	return slicex.FilterMap(readable, func(p record.Preparation) (string, bool) {
 		return p.Case, p.Sheet != nil && p.State != record.PreparationSubmitted
 	}), err
@@ -136,13 +137,13 @@ func (s *Service) loadMeetingBrief(ctx context.Context, loaded Loaded, d *CaseDe
 
 // loadEntry returns the case's latest unconfirmed result, or nil.
 func (s *Service) loadEntry(ctx context.Context, loaded Loaded, filing FilingView) (*SheetEntry, error) {
-	all, err := s.unitPreparations(ctx)
+	all, err := s.Preparations().OfUnits(ctx)
 	if err != nil {
 		return nil, err
 	}
 	p, found := slicex.Find(all, func(p record.Preparation) bool {
 		isUnconfirmed := p.Sheet != nil && p.State != record.PreparationSubmitted
-		isReadable := isOfSecretariat(loaded.Who, p) || canSubmitPreparation(loaded.Who, p)
+		isReadable := preparations.IsOfSecretariat(loaded.Who, p) || preparations.CanSubmit(loaded.Who, p)
 		return p.Case == loaded.Case.Number && isUnconfirmed && isReadable
 	})
 	if !found {
@@ -173,7 +174,7 @@ func (s *Service) loadEntry(ctx context.Context, loaded Loaded, filing FilingVie
 	entry.Changes = loaded.describeDecidedChanges(filing, filing.Form, decided)
 
 	task := loaded.FindTask(p.Task)
-	if !isStillFor(p, task) {
+	if !preparations.IsStillFor(p, task) {
 		entry.State = entryVoid
 		return entry, nil
 	}

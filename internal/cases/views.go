@@ -5,6 +5,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/cases/awaited"
+	"gongzhi/internal/cases/preparations"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/procedure/wording"
@@ -37,18 +38,18 @@ type ProcedureHead struct {
 // TaskView is a task, whether the session may act on it, and for whom.
 type TaskView struct {
 	record.Task
-	My          bool              `json:"my" doc:"whether the session may act on the task"`
-	For         string            `json:"for,omitempty" doc:"the person whom the session represents on the task (代理): 示例-魏街（望潮街道办事处）"`
-	Left        *wording.TimeLeft `json:"left,omitempty" doc:"the time left until the task's deadline, in the unit of the deadline"`
-	Awaited     *Awaited          `json:"awaited,omitempty" doc:"the people who have the open task, and how they were reminded; only for staff, on the page of a case and in lists"`
-	AlsoFor     []string          `json:"also_for,omitempty" doc:"the other units for which the same person answered in this segment; on the page of a case only"`
-	Asked       *Asked            `json:"asked,omitempty" doc:"the sender and the message, if somebody has sent the task to its holder"`
-	UI          json.RawMessage   `json:"ui,omitempty" doc:"the layout of the form with which the session answers this task"`
-	Values      map[string]any    `json:"values,omitempty" doc:"the values that have been entered for the task's unit or period; only for the session's open task for one unit or period"`
-	Kept        *KeptAnswer       `json:"kept,omitempty" doc:"the input that the session typed into the task's form when its answer was refused, or else the entry that was returned to this task"`
-	Preparation *PreparationView  `json:"preparation,omitempty" doc:"an assistant's answer that waits for the session to submit it"`
-	Brief       *hook.Brief       `json:"brief,omitempty" doc:"the facts that the decision needs; only for the session's open tasks, and only on the page of a case"`
-	Changes     []FormChange      `json:"changes,omitempty" doc:"the values of the form that have been replaced, newest first; with brief only"`
+	My          bool                          `json:"my" doc:"whether the session may act on the task"`
+	For         string                        `json:"for,omitempty" doc:"the person whom the session represents on the task (代理): 示例-魏街（望潮街道办事处）"`
+	Left        *wording.TimeLeft             `json:"left,omitempty" doc:"the time left until the task's deadline, in the unit of the deadline"`
+	Awaited     *Awaited                      `json:"awaited,omitempty" doc:"the people who have the open task, and how they were reminded; only for staff, on the page of a case and in lists"`
+	AlsoFor     []string                      `json:"also_for,omitempty" doc:"the other units for which the same person answered in this segment; on the page of a case only"`
+	Asked       *Asked                        `json:"asked,omitempty" doc:"the sender and the message, if somebody has sent the task to its holder"`
+	UI          json.RawMessage               `json:"ui,omitempty" doc:"the layout of the form with which the session answers this task"`
+	Values      map[string]any                `json:"values,omitempty" doc:"the values that have been entered for the task's unit or period; only for the session's open task for one unit or period"`
+	Kept        *KeptAnswer                   `json:"kept,omitempty" doc:"the input that the session typed into the task's form when its answer was refused, or else the entry that was returned to this task"`
+	Preparation *preparations.PreparationView `json:"preparation,omitempty" doc:"an assistant's answer that waits for the session to submit it"`
+	Brief       *hook.Brief                   `json:"brief,omitempty" doc:"the facts that the decision needs; only for the session's open tasks, and only on the page of a case"`
+	Changes     []FormChange                  `json:"changes,omitempty" doc:"the values of the form that have been replaced, newest first; with brief only"`
 }
 
 // Asked is who sent a task to its holder and with what message: the question to an added signer (加签), or the reason

@@ -16,7 +16,7 @@ import (
 	"gongzhi/internal/store/projection"
 )
 
-// This file implements cases.Reseating: it finds the cases whose open tasks may have to be reassigned, for example
+// This file implements reseating.Lists: it finds the cases whose open tasks may have to be reassigned, for example
 // because a post has changed hands. Each list is paged. It returns up to limit case numbers that sort after the
 // argument after, in order.
 

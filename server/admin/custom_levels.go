@@ -87,7 +87,7 @@ func (s *Service) confirmLevels(ctx context.Context, in *rest.Body[LevelOrder]) 
 		}
 		known.AddLevels(&change, posts[i].CustomPost, calendar.DateOf(s.Clock.Now()))
 	}
-	defer s.Cases.StaffChanged(ctx)
+	defer s.Cases.Reseater().StaffChanged(ctx)
 
 	return &rest.Done{}, s.People.ApplyStaffing(ctx, change)
 }

@@ -206,7 +206,7 @@ func (s *Service) changeCustomPost(
 	if err := s.requireUnguardedDuties(ctx, old, c.Duties); err != nil {
 		return nil, err
 	}
-	defer s.Cases.StaffChanged(ctx)
+	defer s.Cases.Reseater().StaffChanged(ctx)
 
 	err = s.People.ChangeCustomPost(ctx, c, s.Clock.Today())
 	c.Version++
@@ -223,7 +223,7 @@ func (s *Service) deleteCustomPost(ctx context.Context, in *rest.IDPath) (*rest.
 	if err := s.requireUnguardedDuties(ctx, c, nil); err != nil {
 		return nil, err
 	}
-	defer s.Cases.StaffChanged(ctx)
+	defer s.Cases.Reseater().StaffChanged(ctx)
 	return &rest.Done{}, s.People.DeleteCustomPost(ctx, in.ID, calendar.DateOf(s.Clock.Now()))
 }
 

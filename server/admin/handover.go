@@ -139,7 +139,7 @@ func (s *Service) handOver(ctx context.Context, in *rest.IDBody[Handover]) (*res
 		p.From = max(p.From, today)
 		change.Posts = append(change.Posts, p)
 	}
-	defer s.Cases.StaffChanged(ctx)
+	defer s.Cases.Reseater().StaffChanged(ctx)
 
 	if err := s.People.ApplyStaffing(ctx, change); err != nil {
 		return nil, err

@@ -146,7 +146,7 @@ func (s *Service) changeUser(ctx context.Context, in *rest.IDBody[UserChange]) (
 			})
 		}
 	}
-	defer s.Cases.StaffChanged(ctx)
+	defer s.Cases.Reseater().StaffChanged(ctx)
 
 	change := record.UserChange{Name: in.Body.Name, Disabled: in.Body.Disabled}
 	if in.Body.Password != nil {
@@ -217,7 +217,7 @@ func (s *Service) createPost(ctx context.Context, in *rest.Body[NewPost]) (*rest
 	if err := s.Auth.RequireProofForPost(ctx, in.Body.Role); err != nil {
 		return nil, err
 	}
-	defer s.Cases.StaffChanged(ctx)
+	defer s.Cases.Reseater().StaffChanged(ctx)
 
 	p := record.Post{
 		ID:       rand.Text(),
@@ -293,7 +293,7 @@ func (s *Service) endPost(ctx context.Context, in *rest.IDPath) (*postEnded, err
 				s.proposeAccountChange(ctx, "免去岗位", u, p, record.Watched{Ends: p.ID})
 		}
 	}
-	defer s.Cases.StaffChanged(ctx)
+	defer s.Cases.Reseater().StaffChanged(ctx)
 
 	yesterday := calendar.DateOf(s.Clock.Now()).AddDays(-1)
 	return &postEnded{http.StatusNoContent}, s.People.EndPost(ctx, in.ID, yesterday.String())

@@ -67,7 +67,7 @@ func (s *Service) placePost(ctx context.Context, in *rest.IDBody[PlacementChange
 		p.Waits = true
 		return rest.Answer(p), s.proposePlacement(ctx, p)
 	}
-	defer s.Cases.StaffChanged(ctx)
+	defer s.Cases.Reseater().StaffChanged(ctx)
 
 	return rest.Answer(p), s.People.ApplyStaffing(ctx, change)
 }

@@ -137,7 +137,7 @@ func (s *Service) importStaff(ctx context.Context, in *staffInput) (*rest.Reply[
 	if err != nil {
 		return nil, err
 	}
-	defer s.Cases.StaffChanged(ctx)
+	defer s.Cases.Reseater().StaffChanged(ctx)
 
 	if err := s.People.ApplyStaffing(ctx, change); err != nil {
 		return nil, err

@@ -41,6 +41,6 @@ func (s *Service) reorganise(ctx context.Context, in *reorganisationInput) (*res
 	if err != nil {
 		return nil, err
 	}
-	s.Cases.StaffChanged(ctx)
+	s.Cases.Reseater().StaffChanged(ctx)
 	return rest.Answer(done), nil
 }

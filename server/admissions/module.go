@@ -69,7 +69,7 @@ func (s *Service) Module() module.Module {
 		},
 		Duties: []awaited.DutySource{{
 			Roles: []procedure.Role{procedure.AdmissionOffice},
-			List:  s.Cases.ListReturnedEntries,
+			List:  s.Cases.Preparations().ListReturnedEntries,
 		}, {
 			Roles: []procedure.Role{procedure.AdmissionOffice},
 			List:  s.listLapseDuties,

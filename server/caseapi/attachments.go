@@ -88,7 +88,7 @@ func (s *Service) checkUploadAccess(ctx context.Context, attachment record.Attac
 		return nil
 	}
 
-	isInPreparation, err := s.Cases.IsPreparationFile(ctx, attachment.ID)
+	isInPreparation, err := s.Cases.Preparations().HasFile(ctx, attachment.ID)
 	switch {
 	case isInPreparation:
 		return nil

@@ -61,7 +61,7 @@ func (s *Service) Module() module.Module {
 	return module.Module{
 		Name: "cases",
 		Duties: []awaited.DutySource{
-			{List: s.Cases.ListSigningDuties}, s.Cases.Debts().Source(), s.publicFiles().Source(),
+			{List: s.Cases.Preparations().ListSigningDuties}, s.Cases.Debts().Source(), s.publicFiles().Source(),
 		},
 		Routes:    slices.Concat(s.routes(), s.documentRoutes(), s.tickedRoutes(), s.correctionRoutes()),
 		Documents: s.documentKinds(),

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/preparations"
 	"gongzhi/server/rest"
 )
 
@@ -21,14 +22,14 @@ func (s *Service) listPreparations(ctx context.Context, _ *rest.None) (*rest.Rep
 // getPreparation returns a preparation that the caller may read.
 func (s *Service) getPreparation(
 	ctx context.Context, request *rest.IDPath,
-) (*rest.Reply[*cases.PreparationView], error) {
+) (*rest.Reply[*preparations.PreparationView], error) {
 	return rest.ReplyOf(s.Cases.Preparation(ctx, request.ID))
 }
 
 // prepareFiling stores an application that an assistant has drafted for another user to sign.
 func (s *Service) prepareFiling(
 	ctx context.Context, request *rest.Body[cases.PreparedFiling],
-) (*rest.Reply[*cases.PreparationView], error) {
+) (*rest.Reply[*preparations.PreparationView], error) {
 	return rest.ReplyOf(s.Cases.PrepareFiling(ctx, request.Body))
 }
 
@@ -40,13 +41,13 @@ func (s *Service) getCaseForPreparer(ctx context.Context, task *rest.TaskPath) (
 // prepareAnswer stores an answer that an assistant has drafted for the task's holder to sign.
 func (s *Service) prepareAnswer(
 	ctx context.Context, request *rest.TaskBody[cases.TaskAction],
-) (*rest.Reply[*cases.PreparationView], error) {
+) (*rest.Reply[*preparations.PreparationView], error) {
 	return rest.ReplyOf(s.Cases.PrepareAnswer(ctx, request.ID, request.Body))
 }
 
 // returnPreparation sends a preparation (代拟稿) back, unsigned and with a reason, to the assistant who drafted it.
 func (s *Service) returnPreparation(ctx context.Context, request *rest.IDBody[PreparationReturn]) (*rest.Done, error) {
-	return &rest.Done{}, s.Cases.ReturnPreparation(ctx, request.ID, request.Body.Reason)
+	return &rest.Done{}, s.Cases.Preparations().Return(ctx, request.ID, request.Body.Reason)
 }
 
 // withdrawPreparation deletes a preparation that the caller has drafted and that has not been submitted.

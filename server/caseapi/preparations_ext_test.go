@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/preparations"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/server/caseapi"
@@ -48,7 +49,7 @@ func TestPreparedFiling(t *testing.T) {
 	servertest.RefusedWith(t, outsider.Do(http.MethodPost, "/preparations", filing), 403, "preparation.no_signer")
 	require.Equal(t, 404, signer.Do(http.MethodGet, "/attachments/f9", nil).Code)
 
-	p := servertest.Read[cases.PreparationView](t, assistant.Do(http.MethodPost, "/preparations", filing))
+	p := servertest.Read[preparations.PreparationView](t, assistant.Do(http.MethodPost, "/preparations", filing))
 	path := "/preparations/" + p.ID
 	submit := cases.CaseInput{
 		Kind:        "admission",
@@ -73,7 +74,7 @@ func TestPreparedFiling(t *testing.T) {
 	require.Equal(t, "补上依据", returned.Reason)
 
 	filing.Replaces = &cases.PreparationRef{ID: p.ID, Version: returned.Version}
-	p = servertest.Read[cases.PreparationView](t, assistant.Do(http.MethodPost, "/preparations", filing))
+	p = servertest.Read[preparations.PreparationView](t, assistant.Do(http.MethodPost, "/preparations", filing))
 	servertest.RefusedWith(t, signer.Do(http.MethodPost, "/cases", submit), 409, "preparation.stale")
 	require.Empty(t, w.Sent)
 	submit.Preparation.Version = p.Version
@@ -84,7 +85,7 @@ func TestPreparedFiling(t *testing.T) {
 	servertest.RefusedWith(t, second.Do(http.MethodPost, "/cases", submit), 409, "preparation.submitted")
 	servertest.RefusedWith(t, assistant.Do(http.MethodDelete, path, nil), 409, "preparation.submitted")
 	require.Len(t, w.Commands(), 1)
-	require.Empty(t, servertest.Read[cases.PreparationView](t, assistant.Do(http.MethodGet, path, nil)).Content)
+	require.Empty(t, servertest.Read[preparations.PreparationView](t, assistant.Do(http.MethodGet, path, nil)).Content)
 }
 
 func TestPreparedAnswer(t *testing.T) {

@@ -12,6 +12,7 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/preparations"
 	"gongzhi/internal/polls/consent"
 	"gongzhi/internal/polls/votetest"
 	"gongzhi/internal/procedure"
@@ -161,12 +162,12 @@ func TestClerks_RightsLapseWithThePost(t *testing.T) {
 			v := newClerkedVote(t)
 			servertest.Expect(t, 200, v.name("director", "worker"))
 			v.open(consent.Roll, workerByName())
-			require.NoError(t, v.App.Cases.Reseat(t.Context()))
+			require.NoError(t, v.App.Cases.Reseater().Reseat(t.Context()))
 			require.Empty(t, v.Sent)
 
 			change(v)
 			require.Empty(t, v.activeClerks())
-			require.NoError(t, v.App.Cases.Reseat(t.Context()))
+			require.NoError(t, v.App.Cases.Reseater().Reseat(t.Context()))
 			require.Len(t, v.Sent, 1)
 			require.True(t, v.Sent[0].Seats[0].Recused.Returned)
 			require.True(t, v.Sent[0].Seats[0].Recused.To.IsSame(communityPost(procedure.CommunityDirector)))
@@ -206,7 +207,7 @@ func TestClerks_DraftForTheOwnersCommitteeThatNamedThem(t *testing.T) {
 	servertest.RefusedWith(t, draft(advice), 403, "preparation.not_assistant")
 	servertest.Expect(t, 403, worker.Do(http.MethodPost, v.TaskPath(task)+"/actions", answer))
 	servertest.Expect(t, 200, worker.Do(http.MethodGet, v.TaskPath(task)+"/preparation", nil))
-	prepared := servertest.ReadOK[cases.PreparationView](t, draft(task))
+	prepared := servertest.ReadOK[preparations.PreparationView](t, draft(task))
 	require.Empty(t, v.draftableTasks("worker"))
 	servertest.Expect(t, 200, worker.Do(http.MethodGet, "/preparations/"+prepared.ID, nil))
 

@@ -30,7 +30,7 @@ func TestTheSweepLooksForReadyTasksOnlyAfterAChange(t *testing.T) {
 	}}
 	sweepLooks := func() bool {
 		looked = false
-		require.NoError(t, w.App.Cases.Reseat(t.Context()))
+		require.NoError(t, w.App.Cases.Reseater().Reseat(t.Context()))
 		return looked
 	}
 	require.True(t, sweepLooks())

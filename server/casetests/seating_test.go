@@ -7,8 +7,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/cases"
 	"gongzhi/internal/cases/awaited"
+	"gongzhi/internal/cases/reseating"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/server/servertest"
@@ -35,7 +35,7 @@ func TestACaseThatDoesNotAnswerKeepsNoOtherFromBeingReseated(t *testing.T) {
 			}
 			return ctx.Err()
 		}
-		err := w.App.Cases.Reseat(ctx)
+		err := w.App.Cases.Reseater().Reseat(ctx)
 		require.ErrorIs(t, err, ctx.Err())
 		return asked
 	}
@@ -44,14 +44,14 @@ func TestACaseThatDoesNotAnswerKeepsNoOtherFromBeingReseated(t *testing.T) {
 	require.Equal(t, []string{silent}, pass(), "after the last case, a pass starts from the first again")
 
 	w.OnSend, w.Sent = nil, nil
-	w.App.Cases.StaffChanged(t.Context())
+	w.App.Cases.Reseater().StaffChanged(t.Context())
 	require.Len(t, w.Sent, 1)
 	require.Equal(t, silent, w.Sent[0].Case, "a change of posts always starts from the first case")
 }
 
 // crowded is a store whose list of all cases never reaches a real one. It notes the cases that are read.
 type crowded struct {
-	cases.Reseating
+	reseating.Lists
 	read []string
 }
 
@@ -61,7 +61,7 @@ func (*crowded) CasesWithOpenTasks(_ context.Context, _ string, limit int) ([]st
 
 func (c *crowded) OpenDesks(ctx context.Context, numbers []string) ([]record.Desk, error) {
 	c.read = append(c.read, numbers...)
-	return c.Reseating.OpenDesks(ctx, numbers)
+	return c.Lists.OpenDesks(ctx, numbers)
 }
 
 func TestAmongManyCasesAChangeOfStaffReadsOnlyThoseOfItsPost(t *testing.T) {
@@ -71,18 +71,18 @@ func TestAmongManyCasesAChangeOfStaffReadsOnlyThoseOfItsPost(t *testing.T) {
 	task.Holder = procedure.Holder{Unit: "0101", UnitName: "槐荫社区", Role: procedure.CommunityDirector}
 	number := w.FileCase(servertest.SampleCase())
 	id := w.OpenTask(number, task)
-	store := &crowded{Reseating: w.App.Cases.Reseating}
+	store := &crowded{Lists: w.App.Cases.Reseating}
 	w.App.Cases.Reseating = store
 
 	w.Leaves("director")
-	w.App.Cases.StaffChanged(t.Context())
+	w.App.Cases.Reseater().StaffChanged(t.Context())
 	require.Equal(t, []string{number}, store.read)
 	require.Len(t, w.Sent, 1)
 	require.True(t, w.Sent[0].Seats[0].Vacant)
 
 	w.Record(number, procedure.TaskUnmanned, procedure.Tasked{Task: id})
 	w.Hires("successor", "示例-继任", "0101", procedure.CommunityDirector)
-	w.App.Cases.StaffChanged(t.Context())
+	w.App.Cases.Reseater().StaffChanged(t.Context())
 	require.Equal(t, []string{number, number}, store.read)
 	require.Len(t, w.Sent, 2)
 	require.False(t, w.Sent[1].Seats[0].Vacant)

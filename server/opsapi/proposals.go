@@ -85,7 +85,7 @@ func (s *Service) confirmAdminChange(
 	if err := json.Unmarshal(p.Order, &w); err != nil {
 		return nil, fmt.Errorf("proposal %s cannot be read: %w", p.ID, err)
 	}
-	defer s.Cases.StaffChanged(ctx)
+	defer s.Cases.Reseater().StaffChanged(ctx)
 
 	_, err := s.Proposals.DecideProposal(ctx, area, p.ID, ops.Confirmed, access.From(ctx).User.ID,
 		access.From(ctx).User.Title(), opinion, s.Clock.Now())

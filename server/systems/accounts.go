@@ -212,7 +212,7 @@ func (s *Service) changeAccount(
 // finishAccountChange has open tasks rechecked, which may have lost or regained their holder, reminds the account's
 // responsible person of what needs attention, and returns the saved account.
 func (s *Service) finishAccountChange(ctx context.Context, code string) (*rest.Reply[record.ServiceAccount], error) {
-	s.Cases.StaffChanged(ctx)
+	s.Cases.Reseater().StaffChanged(ctx)
 	a, err := s.Store.ServiceAccount(ctx, code)
 	if err != nil {
 		return nil, err

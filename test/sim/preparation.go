@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/preparations"
 	"gongzhi/internal/polls/consent"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
@@ -60,7 +61,7 @@ func (w *World) prepare(p *preparation) {
 }
 
 // isAnsweredByNamedClerk reports whether the clerk is named for the case (经办人), and may give the prepared answer.
-func (p *preparation) isAnsweredByNamedClerk(v cases.PreparationView) bool {
+func (p *preparation) isAnsweredByNamedClerk(v preparations.PreparationView) bool {
 	if v.Task == "" {
 		return false
 	}
@@ -75,7 +76,7 @@ func (p *preparation) isAnsweredByNamedClerk(v cases.PreparationView) bool {
 }
 
 func (w *World) review(p *preparation, handed *Response) {
-	var v cases.PreparationView
+	var v preparations.PreparationView
 	read := func(r *Response) {
 		r.Into(&v)
 		p.ref = &cases.PreparationRef{ID: v.ID, Version: v.Version}

@@ -1,24 +1,48 @@
-package cases
+// Package reseating chooses the cases whose open tasks are compared with today's staff, and passes over them. The case
+// service reassigns the tasks of each. A task is unmanned if nobody holds the post (the role in a unit) to which it
+// belongs.
+//
+// Begin with [Service.Reseat].
+package reseating
 
 import (
 	"context"
 	"errors"
+	"log/slog"
 	"slices"
 	"time"
 
+	"gongzhi/internal/access"
 	"gongzhi/internal/cases/casecache"
 	"gongzhi/internal/cases/sweep"
+	"gongzhi/internal/clock"
 	"gongzhi/internal/platform/each"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 )
 
-// This file chooses the cases whose open tasks are compared with today's staff and reassigned if needed (see
-// seating.go). A task is unmanned if nobody holds the post (the role in a unit) to which it belongs.
+// Service passes over the cases with open tasks.
+type Service struct {
+	Access   *access.Directory
+	Cases    Cases
+	Lists    Lists
+	People   procedure.Staffing
+	Settings sweep.Settings
+	// Budget is the time for one case, and for all that a request waits for.
+	Budget time.Duration
+	Clock  clock.Clock
+	Logger *slog.Logger
+}
 
-// Reseating selects the cases whose tasks are compared with the staff. Each list has up to limit case numbers
+// Cases is what the package needs of the case service.
+type Cases interface {
+	CompareWithStaff(ctx context.Context, desk record.Desk, staffing procedure.Staffing) error
+	ListKindsThatCanLoseSubject() []procedure.Kind
+}
+
+// Lists selects the cases whose tasks are compared with the staff. Each list has up to limit case numbers
 // above after, in order.
-type Reseating interface {
+type Lists interface {
 	// CasesOfFilledPosts have a task that is marked unmanned, although its post is held on day.
 	CasesOfFilledPosts(ctx context.Context, day, after string, limit int) ([]string, error)
 	// CasesOfVacatedPosts have a task that is not marked unmanned, although its post is vacant on day.
@@ -56,19 +80,19 @@ type caseList struct {
 	share time.Duration // after this time no further case is begun; zero means no limit
 }
 
-// StaffChanged invalidates the account cache and reassigns tasks for at most SendBudget: those of filled and vacated
+// StaffChanged invalidates the account cache and reassigns tasks for at most Budget: those of filled and vacated
 // posts, and all others if cases are few. Call it after every request that changes posts or accounts. A failure is only
 // logged; Reseat does the rest.
-func (s *Service) StaffChanged(ctx context.Context) {
+func (s Service) StaffChanged(ctx context.Context) {
 	s.Access.InvalidateCache()
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), SendBudget)
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), s.Budget)
 	defer cancel()
 	if err := s.reseatUrgent(ctx); err != nil {
 		s.Logger.WarnContext(ctx, "open tasks are not reseated yet", "error", err)
 	}
 }
 
-func (s *Service) reseatUrgent(ctx context.Context) error {
+func (s Service) reseatUrgent(ctx context.Context) error {
 	urgent, _, err := s.chooseCaseLists(ctx)
 	if err != nil {
 		return err
@@ -85,7 +109,7 @@ func (s *Service) reseatUrgent(ctx context.Context) error {
 // Reseat sends the commands that reassign open tasks according to today's posts and recusals, and that tell a case that
 // its subject has gone. It is idempotent. It continues each list after the case at which the last call stopped, so that
 // neither many cases nor one that does not answer keep the others waiting for ever.
-func (s *Service) Reseat(ctx context.Context) error {
+func (s Service) Reseat(ctx context.Context) error {
 	urgent, others, err := s.chooseCaseLists(ctx)
 	if err != nil {
 		return err
@@ -104,8 +128,8 @@ func (s *Service) Reseat(ctx context.Context) error {
 
 // chooseCaseLists returns the lists of cases to compare with the staff. A request that changes the staff waits for the
 // urgent ones, and the others are left to the periodic sweeps.
-func (s *Service) chooseCaseLists(ctx context.Context) (urgent, others []caseList, _ error) {
-	r := s.Reseating
+func (s Service) chooseCaseLists(ctx context.Context) (urgent, others []caseList, _ error) {
+	r := s.Lists
 	filled := caseList{
 		name: "filled",
 		read: func(ctx context.Context, after string, limit int) ([]string, error) {
@@ -116,7 +140,7 @@ func (s *Service) chooseCaseLists(ctx context.Context) (urgent, others []caseLis
 	subjects := caseList{
 		name: "subjects",
 		read: func(ctx context.Context, after string, limit int) ([]string, error) {
-			return r.OpenCasesOfKinds(ctx, s.listKindsThatCanLoseSubject(), after, limit)
+			return r.OpenCasesOfKinds(ctx, s.Cases.ListKindsThatCanLoseSubject(), after, limit)
 		},
 	}
 
@@ -161,13 +185,13 @@ func (s *Service) chooseCaseLists(ctx context.Context) (urgent, others []caseLis
 
 // seatingPass compares cases with the staff, each at most once.
 type seatingPass struct {
-	service  *Service
+	service  Service
 	staffing procedure.Staffing
 	compared map[string]bool
 	faults   each.Error // the failures of single cases, which do not end the pass
 }
 
-func (s *Service) newSeatingPass() *seatingPass {
+func (s Service) newSeatingPass() *seatingPass {
 	return &seatingPass{service: s, staffing: casecache.Staffing(s.People), compared: map[string]bool{}}
 }
 
@@ -185,7 +209,7 @@ func (p *seatingPass) compareList(ctx context.Context, list caseList, position s
 	}
 
 	for some := range slices.Chunk(numbers, desksPerRead) {
-		desks, err := p.service.Reseating.OpenDesks(ctx, some)
+		desks, err := p.service.Lists.OpenDesks(ctx, some)
 		if each.IgnoreBadItems(err) != nil {
 			return position, err
 		}
@@ -222,15 +246,9 @@ func (p *seatingPass) compareCase(ctx context.Context, desk record.Desk) error {
 	}
 
 	p.compared[number] = true
-	ctx, cancel := context.WithTimeout(ctx, SendBudget)
+	ctx, cancel := context.WithTimeout(ctx, s.Budget)
 	defer cancel()
-	changes, err := s.seatChanges(ctx, desk, p.staffing)
-	if len(changes) > 0 || s.hasConfirmingTask(desk) { // the tasks that have been answered matter too
-		err = s.reseatCase(ctx, number, p.staffing)
-	}
-
-	s.sweepReadyTasks(ctx, desk)
-	err = errors.Join(err, s.reportGone(ctx, desk.Case.Kind, number))
+	err := s.Cases.CompareWithStaff(ctx, desk, p.staffing)
 	if err != nil {
 		p.faults.Add("办件 "+number, err)
 	}

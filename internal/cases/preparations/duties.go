@@ -1,4 +1,4 @@
-package cases
+package preparations
 
 import (
 	"context"
@@ -14,13 +14,13 @@ import (
 // ListSigningDuties returns a duty (a to-do item) for each application that an assistant has drafted and that waits
 // for a superior to submit it. A drafted answer needs none, because the superior already has its task. But the results
 // of one meeting get one duty, which stands for their tasks.
-func (s *Service) ListSigningDuties(ctx context.Context, f awaited.DutyFilter) ([]awaited.Duty, error) {
+func (s Service) ListSigningDuties(ctx context.Context, f awaited.DutyFilter) ([]awaited.Duty, error) {
 	waiting, err := s.Lists.WaitingPreparations(ctx, f.Units)
 	if err != nil {
 		return nil, err
 	}
 
-	sheets, sheetsErr := s.listSheetDuties(ctx, waiting)
+	agendas, agendasErr := s.listAgendaDuties(ctx, waiting)
 
 	name := func(p record.Preparation) string { return "代拟稿 " + p.ID }
 	filings, err := each.Collect(ctx, waiting, name, func(p record.Preparation) ([]awaited.Duty, error) {
@@ -29,7 +29,7 @@ func (s *Service) ListSigningDuties(ctx context.Context, f awaited.DutyFilter) (
 		}
 
 		post := procedure.Holder{Unit: p.Unit, Role: p.Role}
-		signers, err := s.Duties().NameIncumbents(ctx, post) // a deputy files nothing
+		signers, err := s.Duties.NameIncumbents(ctx, post) // a deputy files nothing
 		if err != nil {
 			return nil, err
 		}
@@ -37,7 +37,7 @@ func (s *Service) ListSigningDuties(ctx context.Context, f awaited.DutyFilter) (
 		if len(signers) == 0 {
 			signers = append(signers, post)
 		}
-		of, _ := s.Procedure(p.Kind)
+		of, _ := s.Cases.Procedure(p.Kind)
 
 		return []awaited.Duty{{
 			Key:       fmt.Sprintf("preparation/%s/%d", p.ID, p.Version),
@@ -50,5 +50,5 @@ func (s *Service) ListSigningDuties(ctx context.Context, f awaited.DutyFilter) (
 			Announced: true,
 		}}, nil
 	})
-	return append(filings, sheets...), errors.Join(err, sheetsErr)
+	return append(filings, agendas...), errors.Join(err, agendasErr)
 }

@@ -35,7 +35,7 @@ func (r *Reader) CaseAmounts(ctx context.Context, numbers []string) (map[string]
 
 // listPaidStages returns the stages in which an ended case of a designed procedure has recorded a payment, and nothing
 // for any other case.
-func (r *Reader) listPaidStages(tx *gorm.DB, p procedure.Procedure, c caseDoc) ([]string, error) {
+func (r *Reader) listPaidStages(tx *gorm.DB, p procedure.Procedure, c projection.CaseDoc) ([]string, error) {
 	if c.State.Open() || r.isBuiltIn(c.Kind) {
 		return nil, nil
 	}
@@ -44,8 +44,8 @@ func (r *Reader) listPaidStages(tx *gorm.DB, p procedure.Procedure, c caseDoc) (
 	const query = `SELECT DISTINCT coalesce(?, '') AS stage, coalesce(?, '') AS answer FROM tasks
 		WHERE case_number = ? AND ? = ? AND ? IS NULL`
 	var answers []answered
-	result := tx.Raw(query, r.bodyMember("stage"), r.bodyMember("answer"),
-		c.Number, r.bodyMember("state"), string(record.TaskDone), r.bodyMember("added")).Scan(&answers)
+	result := tx.Raw(query, r.db.BodyMember("stage"), r.db.BodyMember("answer"),
+		c.Number, r.db.BodyMember("state"), string(record.TaskDone), r.db.BodyMember("added")).Scan(&answers)
 
 	stages := slicex.FilterMap(answers, func(a answered) (string, bool) {
 		stage, _ := p.Stage(a.Stage)

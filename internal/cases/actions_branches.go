@@ -36,7 +36,7 @@ func (s *Service) loadBranches(ctx context.Context, loaded Loaded) (*caseBranche
 	if err != nil {
 		return nil, err
 	}
-	filing, err := s.filingWithCurrentFacts(ctx, events)
+	filing, err := s.FilingWithCurrentFacts(ctx, events)
 	if err != nil {
 		return nil, err
 	}

@@ -84,7 +84,7 @@ func (s *Service) findPresentStreets(ctx context.Context, loaded Loaded) (street
 	if err != nil {
 		return nil, err
 	}
-	filing, err := s.filingWithCurrentFacts(ctx, events)
+	filing, err := s.FilingWithCurrentFacts(ctx, events)
 	if err != nil {
 		return nil, err
 	}

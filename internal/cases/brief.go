@@ -13,70 +13,7 @@ import (
 )
 
 // A brief is the summary that the holder of a task reads before deciding: the result so far, warnings and the
-// relevant fields. This file builds the briefs of open tasks, and the summary of a whole case for printing.
-
-// Summary is a case with its result and the changes of its form, as the approval form (审批表) prints it.
-type Summary struct {
-	CaseDetail
-	Brief   hook.Brief   // without Fields, all fields are printed
-	Changes []FormChange // newest first
-	// HasLapsed reports whether the answer to a task no longer stands.
-	HasLapsed func(task string) bool
-	// ChoiceNames is the result of Intake.NameChoices.
-	ChoiceNames map[string]string
-}
-
-// Summarize returns the summary of a case, as the session may read it.
-func (s *Service) Summarize(ctx context.Context, number string) (*Summary, error) {
-	d, err := s.Detail(ctx, number, false)
-	if err != nil {
-		return nil, err
-	}
-
-	loaded, err := s.LoadForReading(ctx, number)
-	if err != nil {
-		return nil, err
-	}
-	events, err := s.Reader.Events(ctx, number, 0, 0)
-	if err != nil {
-		return nil, err
-	}
-
-	path, err := s.tracePath(ctx, loaded, events)
-	if err != nil {
-		return nil, err
-	}
-	posts, err := s.loadShownPosts(ctx, loaded)
-	if err != nil {
-		return nil, err
-	}
-	posts.applyToTasks(d.Tasks, events)
-
-	summary := Summary{CaseDetail: *d, HasLapsed: path.HasLapsed}
-	if summary.ChoiceNames, err = s.loadChoiceNames(ctx, loaded, events); err != nil {
-		return nil, err
-	}
-	if summary.Brief, err = s.loadBrief(ctx, loaded, d.Filing, "", procedure.Set{}, events); err != nil {
-		return nil, err
-	}
-
-	summary.Changes, err = s.listFormChanges(ctx, loaded, d.Filing)
-	return &summary, err
-}
-
-func (s *Service) loadChoiceNames(
-	ctx context.Context, loaded Loaded, events []procedure.Event,
-) (map[string]string, error) {
-	nameChoices := s.Intakes[loaded.Case.Kind].NameChoices
-	if nameChoices == nil {
-		return nil, nil
-	}
-	filing, err := s.filingWithCurrentFacts(ctx, events)
-	if err != nil {
-		return nil, err
-	}
-	return nameChoices(filing)
-}
+// relevant fields. This file builds the briefs of open tasks.
 
 // addBriefs adds the brief and the changes of the form to the open tasks of d for which isWanted is true. The fields
 // that the user may not read must already have been removed from d.
@@ -86,7 +23,7 @@ func (s *Service) addBriefs(ctx context.Context, current Loaded, d *CaseDetail, 
 		return nil
 	}
 
-	changes, err := s.listFormChanges(ctx, current, d.Filing)
+	changes, err := s.ListFormChanges(ctx, current, d.Filing)
 	if err != nil {
 		return err
 	}
@@ -112,7 +49,7 @@ func (s *Service) addBriefs(ctx context.Context, current Loaded, d *CaseDetail, 
 		}
 		brief, loaded := briefs[key]
 		if !loaded {
-			if brief, err = s.loadBrief(ctx, current, d.Filing, t.Stage, key.set, events); err != nil {
+			if brief, err = s.LoadBrief(ctx, current, d.Filing, t.Stage, key.set, events); err != nil {
 				return err
 			}
 			briefs[key] = brief
@@ -166,9 +103,9 @@ func (s *Service) loadBriefEvents(ctx context.Context, c record.Case) ([]procedu
 	return slices.Concat(events, corrections), err
 }
 
-// loadBrief returns the brief of a stage, which the procedure's intake and its extension supply. An empty stage asks
+// LoadBrief returns the brief of a stage, which the procedure's intake and its extension supply. An empty stage asks
 // for the brief of the approval form.
-func (s *Service) loadBrief(
+func (s *Service) LoadBrief(
 	ctx context.Context, loaded Loaded, filing FilingView, stage string, set procedure.Set, events []procedure.Event,
 ) (b hook.Brief, err error) {
 	if loaded.conceal != nil {

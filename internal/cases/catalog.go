@@ -267,3 +267,30 @@ func (s *Service) applyCorrections(
 	}
 	return filing, nil
 }
+
+// FilingWithCurrentFacts returns a case's filing with the facts of its last answer that had the whole form,
+// as corrected since.
+func (s *Service) FilingWithCurrentFacts(ctx context.Context, events []procedure.Event) (procedure.Filing, error) {
+	filing, err := procedure.FilingOf(events)
+	if err != nil {
+		return filing, err
+	}
+
+	for i, e := range slices.Backward(events) {
+		var answered procedure.Answered
+		if e.Type != procedure.TaskAnswered || json.Unmarshal(e.Data, &answered) != nil || answered.Amends == nil ||
+			answered.Amends.Part != nil {
+			continue
+		}
+		made, err := s.Reader.Command(ctx, e.Command)
+		if err != nil && !procedure.IsNotFound(err) {
+			return filing, err
+		}
+		if made.Amended != nil {
+			filing.Facts, events = made.Amended.Facts, events[i:]
+		}
+		break
+	}
+
+	return s.applyCorrections(ctx, filing, events)
+}

@@ -22,11 +22,11 @@ func communityClerkTitle(post procedure.Role) string {
 	return procedure.ClerkTitleFor(post)
 }
 
-// shownPosts are, by the Seq of an event, the texts that are shown in place of its actor's Post.
-type shownPosts map[int64]string
+// ShownPosts are, by the Seq of an event, the texts that are shown in place of its actor's Post.
+type ShownPosts map[int64]string
 
-// loadShownPosts returns the result of Extension.NameChairs for a case that has had a clerk.
-func (s *Service) loadShownPosts(ctx context.Context, loaded Loaded) (shownPosts, error) {
+// LoadShownPosts returns the result of Extension.NameChairs for a case that has had a clerk.
+func (s *Service) LoadShownPosts(ctx context.Context, loaded Loaded) (ShownPosts, error) {
 	nameChairs := s.ExtensionOf(loaded.Proc).NameChairs
 	if nameChairs == nil || len(loaded.clerks) == 0 {
 		return nil, nil
@@ -34,22 +34,22 @@ func (s *Service) loadShownPosts(ctx context.Context, loaded Loaded) (shownPosts
 	return nameChairs(ctx, loaded.Case)
 }
 
-// applyToEvent returns e as its sentence describes it. The result no longer matches its hash.
-func (posts shownPosts) applyToEvent(e procedure.Event) procedure.Event {
+// ApplyToEvent returns e as its sentence describes it. The result no longer matches its hash.
+func (posts ShownPosts) ApplyToEvent(e procedure.Event) procedure.Event {
 	e.Actor.Post = cmp.Or(posts[e.Seq], e.Actor.Post)
 	return e
 }
 
-// applyToTasks names in some tasks, in place, whoever answered them as the sentences of the case's events do.
-func (posts shownPosts) applyToTasks(tasks []TaskView, events []procedure.Event) {
+// ApplyToTasks names in some tasks, in place, whoever answered them as the sentences of the case's events do.
+func (posts ShownPosts) ApplyToTasks(tasks []TaskView, events []procedure.Event) {
 	for _, e := range events {
 		if posts[e.Seq] == "" {
 			continue
 		}
-		id := answeredTask(e)
+		id := AnsweredTask(e)
 		at := slices.IndexFunc(tasks, func(t TaskView) bool { return t.ID == id && t.State == record.TaskDone })
 		if at >= 0 && tasks[at].ActorUser == e.Actor.User {
-			tasks[at].ActorName = posts.applyToEvent(e).Actor.Title()
+			tasks[at].ActorName = posts.ApplyToEvent(e).Actor.Title()
 		}
 	}
 }

@@ -16,7 +16,7 @@ const withheldComplaint = "（反映的内容不向申请单位显示）"
 
 // IsAccused reports whether a user works in the unit that filed a case, and has no post that examines complaints.
 func IsAccused(who *access.Principal, applicant string) bool {
-	examines := who.Has(examinerRoles...) || who.Has(procedure.AdmissionOffice)
+	examines := who.Has(ExaminerRoles...) || who.Has(procedure.AdmissionOffice)
 	return !examines && who.Tenure().WorksIn(applicant)
 }
 

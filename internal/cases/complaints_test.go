@@ -18,7 +18,7 @@ func TestWhoLearnsWhichCommunityHasComplained(t *testing.T) {
 	complaint.Files = []string{"screenshot"}
 
 	hidesWords := ruleOf(t, func(s *sample) bool {
-		read, err := json.Marshal(s.eventWithoutWithheld(complaint))
+		read, err := json.Marshal(s.EventWithoutWithheld(complaint))
 		require.NoError(t, err)
 		return !strings.Contains(string(read), "杏花") && !strings.Contains(string(read), "xinghua")
 	})

@@ -149,35 +149,6 @@ func (loaded Loaded) DescribeChanges(before, after json.RawMessage, hidden []str
 	return append([]procedure.ChangedValue{}, changes...)
 }
 
-// changesByEvent returns the changed values of each event that proposes or makes a correction, by event number. It
-// omits the hidden fields.
-func (s *Service) changesByEvent(
-	ctx context.Context, loaded Loaded, events []procedure.Event, hidden []string,
-) (map[int64][]procedure.ChangedValue, error) {
-	corrections := slices.DeleteFunc(slices.Clone(events), func(e procedure.Event) bool {
-		return e.Type != procedure.CaseCorrected && e.Type != procedure.CorrectionProposed
-	})
-	if len(corrections) == 0 {
-		return nil, nil
-	}
-	filing, err := s.Reader.CaseFiling(ctx, loaded.Case.Number)
-	changes := map[int64][]procedure.ChangedValue{}
-	for _, e := range corrections {
-		changes[e.Seq] = loaded.DescribeChanges(formBefore(filing, e.Seq), e.Fields, hidden)
-	}
-	return changes, err
-}
-
-// formBefore returns the version of a form that was in force just before the event seq.
-func formBefore(filing record.Filing, seq int64) json.RawMessage {
-	for _, v := range slices.Backward(filing.Versions) {
-		if v.Seq < seq {
-			return v.Form
-		}
-	}
-	return filing.Form
-}
-
 // SeatingOfConfirmers returns the rules for choosing those who confirm what by has proposed. He is not among them.
 func (s *Service) SeatingOfConfirmers(loaded Loaded, by procedure.Actor) procedure.Seating {
 	seating := s.newSeating(loaded, procedure.ConfirmationStage, s.People)

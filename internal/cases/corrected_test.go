@@ -3,10 +3,7 @@ package cases
 import (
 	"testing"
 
-	"github.com/stretchr/testify/assert"
-
 	"gongzhi/internal/procedure"
-	"gongzhi/internal/record"
 )
 
 func TestWhoReadsAPendingCorrectionAsItsConfirmer(t *testing.T) {
@@ -25,12 +22,4 @@ func TestWhoReadsAPendingCorrectionAsItsConfirmer(t *testing.T) {
 	rule.gives(false, "another post", asHead)
 	rule.gives(false, "he has proposed it", func(s *sample) { s.Case.Correction.By.User = "li" })
 	rule.gives(false, "his deputy has", func(s *sample) { s.Case.Correction.By.For = "li" })
-}
-
-func TestTheFormBeforeAnEventLacksWhatThatEventBrought(t *testing.T) {
-	t.Parallel()
-	filing := record.Filing{Versions: []record.FormVersion{{Seq: 1, Form: []byte("1")}, {Seq: 4, Form: []byte("4")}}}
-
-	assert.Equal(t, "1", string(formBefore(filing, 4)))
-	assert.Equal(t, "4", string(formBefore(filing, 5)))
 }

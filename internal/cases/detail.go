@@ -126,7 +126,7 @@ func (b *detailBuilder) addTasks(ctx context.Context) error {
 		return err
 	}
 
-	alsoFor := b.loaded.otherUnitsByTask()
+	alsoFor := b.loaded.OtherUnitsByTask()
 	for _, task := range b.loaded.Tasks {
 		view, err := b.service.completeTaskView(ctx, b.latest, b.service.taskView(b.latest, task, b.calendar))
 		if err != nil {
@@ -289,7 +289,7 @@ func (b *detailBuilder) applyHiddenFields(ctx context.Context) error {
 		return err
 	}
 
-	hidesHashes, err := b.service.hidesHashes(ctx, b.loaded, hidden)
+	hidesHashes, err := b.service.HidesHashes(ctx, b.loaded, hidden)
 	if err != nil {
 		return err
 	}
@@ -339,7 +339,7 @@ func (b *detailBuilder) addRemainingWork(ctx context.Context) error {
 // actions, since a form that was sent back without these fields would clear them.
 func (b *detailBuilder) explainUnrecorded(context.Context) error {
 	if b.loaded.IsUnrecorded {
-		b.detail.Unrecorded = unrecordedNote
+		b.detail.Unrecorded = UnrecordedNote
 		b.detail.Actions = []ActionView{}
 	}
 	return nil

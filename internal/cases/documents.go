@@ -42,18 +42,18 @@ func (s *Service) LoadDocumentCase(ctx context.Context, loaded Loaded) (c docume
 		return c, err
 	}
 
-	hidesHashes, err := s.hidesHashes(ctx, loaded, c.Hidden)
+	hidesHashes, err := s.HidesHashes(ctx, loaded, c.Hidden)
 	if err != nil {
 		return c, err
 	}
 
 	for _, e := range events {
 		if hidesHashes {
-			e = loaded.eventWithoutWithheld(e)
+			e = loaded.EventWithoutWithheld(e)
 		} else {
 			e = loaded.conceal.applyToEvent(e) // an auditor's papers are reworded too
 		}
-		if e, err = redactEvent(e, c.Hidden); err != nil {
+		if e, err = RedactEvent(e, c.Hidden); err != nil {
 			return c, err
 		}
 		c.Events = append(c.Events, e)

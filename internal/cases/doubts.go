@@ -25,8 +25,8 @@ func FilterDoubts(found []procedure.Finding) []procedure.Finding {
 	return slices.DeleteFunc(slices.Clone(found), func(f procedure.Finding) bool { return !f.Doubt })
 }
 
-// loadDoubts returns the entries of a case that have raised or ended doubts, without the doubts about hidden fields.
-func (s *Service) loadDoubts(ctx context.Context, loaded Loaded, hidden []string) ([]record.DoubtedAnswer, error) {
+// LoadDoubts returns the entries of a case that have raised or ended doubts, without the doubts about hidden fields.
+func (s *Service) LoadDoubts(ctx context.Context, loaded Loaded, hidden []string) ([]record.DoubtedAnswer, error) {
 	canPay := slices.ContainsFunc(loaded.Proc.Stages, procedure.Stage.CanPay)
 	if loaded.Proc.Definition != "" && !canPay { // its only doubts, of invoices, are judged anew
 		return nil, nil
@@ -41,11 +41,11 @@ func (s *Service) loadDoubts(ctx context.Context, loaded Loaded, hidden []string
 	return entries, err
 }
 
-// doubtsByEvent returns all doubts that the record has kept, by the number of their event.
-func (s *Service) doubtsByEvent(
+// DoubtsByEvent returns all doubts that the record has kept, by the number of their event.
+func (s *Service) DoubtsByEvent(
 	ctx context.Context, loaded Loaded, hidden []string,
 ) (map[int64][]procedure.Finding, error) {
-	entries, err := s.loadDoubts(ctx, loaded, hidden)
+	entries, err := s.LoadDoubts(ctx, loaded, hidden)
 	doubts := map[int64][]procedure.Finding{}
 	for _, entry := range entries {
 		doubts[entry.Seq] = entry.Warnings
@@ -63,7 +63,7 @@ type standingDoubt struct {
 // loadStandingDoubts returns the doubts of a case that stand, oldest first. A doubt ends when its answer or application
 // is replaced, when a correction removes its cause, or as Intake.JudgedAgainAt says. The record keeps it all the same.
 func (s *Service) loadStandingDoubts(ctx context.Context, loaded Loaded, hidden []string) ([]standingDoubt, error) {
-	entries, err := s.loadDoubts(ctx, loaded, hidden)
+	entries, err := s.LoadDoubts(ctx, loaded, hidden)
 	if err != nil {
 		return nil, err
 	}

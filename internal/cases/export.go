@@ -31,7 +31,7 @@ type Export struct {
 	Sensitive   []string
 	hasWithheld bool
 	reader      Loaded
-	posts       shownPosts
+	posts       ShownPosts
 }
 
 // Exportable returns a case and what its export must omit: the computed fields and suppliers that are hidden from the
@@ -80,7 +80,7 @@ func (s *Service) Exportable(ctx context.Context, number string) (Export, error)
 		x.Omitted = append(x.Omitted, "涉及投票秘密的原文（本档案中已改写）")
 	}
 
-	if x.posts, err = s.loadShownPosts(ctx, loaded); err != nil {
+	if x.posts, err = s.LoadShownPosts(ctx, loaded); err != nil {
 		return Export{}, err
 	}
 
@@ -161,17 +161,17 @@ func (x Export) Filing(f record.Filing) (_ record.Filing, err error) {
 // Event returns an event without what the user may not read, and without the hashes that cover that.
 func (x Export) Event(e procedure.Event) (procedure.Event, error) {
 	if x.hidesSupplier {
-		e = eventWithoutSupplier(e)
+		e = EventWithoutSupplier(e)
 	}
 	if x.hasWithheld {
-		e = x.reader.eventWithoutWithheld(e)
+		e = x.reader.EventWithoutWithheld(e)
 	}
-	return redactEvent(e, x.hidden)
+	return RedactEvent(e, x.hidden)
 }
 
 // Sentence returns the Chinese sentence that describes a result of Event.
 func (x Export) Sentence(e procedure.Event) string {
-	text, _ := x.reader.Who.Units().Sentence(x.posts.applyToEvent(e))
+	text, _ := x.reader.Who.Units().Sentence(x.posts.ApplyToEvent(e))
 	return text
 }
 

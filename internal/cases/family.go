@@ -242,10 +242,10 @@ func countChildren(children []record.Case) string {
 	return text
 }
 
-// childTitles returns the titles of the children that the reader sees, by number. It reads nothing unless an event
+// ChildTitles returns the titles of the children that the reader sees, by number. It reads nothing unless an event
 // concerns a child.
-func (s *Service) childTitles(ctx context.Context, loaded Loaded, events []procedure.Event) (map[string]string, error) {
-	if !slices.ContainsFunc(events, func(e procedure.Event) bool { return childNumber(e) != "" }) {
+func (s *Service) ChildTitles(ctx context.Context, loaded Loaded, events []procedure.Event) (map[string]string, error) {
+	if !slices.ContainsFunc(events, func(e procedure.Event) bool { return ChildNumber(e) != "" }) {
 		return nil, nil
 	}
 	family, err := s.Reader.Family(ctx, loaded.Who.Scope, loaded.Case.Number)
@@ -259,8 +259,8 @@ func (s *Service) childTitles(ctx context.Context, loaded Loaded, events []proce
 	return titles, err
 }
 
-// childNumber returns the number of the child that an event opens or ends; empty for other events.
-func childNumber(e procedure.Event) string {
+// ChildNumber returns the number of the child that an event opens or ends; empty for other events.
+func ChildNumber(e procedure.Event) string {
 	var child procedure.Child
 	if (e.Type != procedure.ChildOpened && e.Type != procedure.ChildEnded) || json.Unmarshal(e.Data, &child) != nil {
 		return ""

@@ -37,11 +37,11 @@ type FormChange struct {
 	seq int64 // the number of the event that made the change
 }
 
-// listFormChanges returns one change for each version of the form that has replaced values, newest first. If version 2
+// ListFormChanges returns one change for each version of the form that has replaced values, newest first. If version 2
 // lowers the amount and version 3 only adds the day of the payment, the list has version 2 alone.
 //
 // The result shows old and new values, so the caller must first remove from filing the fields hidden from the user.
-func (s *Service) listFormChanges(ctx context.Context, loaded Loaded, filing FilingView) ([]FormChange, error) {
+func (s *Service) ListFormChanges(ctx context.Context, loaded Loaded, filing FilingView) ([]FormChange, error) {
 	layout := readFormLayout(filing)
 
 	var changes []FormChange
@@ -144,12 +144,12 @@ func (s *Service) loadHowAndWhyOfCorrection(
 func (s *Service) loadHowAndWhyOfAnswer(
 	ctx context.Context, loaded Loaded, answer procedure.Event,
 ) (how, why string, err error) {
-	loaded.Tasks, err = s.addNamedTasks(ctx, loaded, []procedure.Event{answer})
+	loaded.Tasks, err = s.AddNamedTasks(ctx, loaded, []procedure.Event{answer})
 	if err != nil {
 		return "", "", err
 	}
 
-	task := loaded.FindTask(answeredTask(answer))
+	task := loaded.FindTask(AnsweredTask(answer))
 	return task.Title, task.Opinion, nil
 }
 

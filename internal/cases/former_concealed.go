@@ -51,7 +51,7 @@ func (s *Service) DropConcealedHits(ctx context.Context, hits []record.Notice, t
 
 // concealsEvent reports whether the user gets e reworded.
 func (loaded Loaded) concealsEvent(e procedure.Event) bool {
-	return loaded.conceal.changes(e) && !loaded.Who.Has(examinerRoles...)
+	return loaded.conceal.changes(e) && !loaded.Who.Has(ExaminerRoles...)
 }
 
 func (c concealer) applyToTask(t record.Task) record.Task {

@@ -24,7 +24,7 @@ func TestAnEventWithConcealedWordsIsShownWithoutThemAndItsHashes(t *testing.T) {
 		Fields: json.RawMessage(`{"doubts":["3 票"]}`),
 	}
 
-	shown := loaded.eventWithoutWithheld(stored)
+	shown := loaded.EventWithoutWithheld(stored)
 
 	require.Equal(t, "东箱 须核对", shown.Note)
 	require.JSONEq(t, `{"text":"须核对"}`, string(shown.Data))

@@ -3,57 +3,18 @@ package cases
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"slices"
-	"strings"
-	"time"
 
 	"gongzhi/internal/access"
-	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
 	"gongzhi/internal/record"
+	"gongzhi/internal/slicex"
 )
 
-// Residents can object to a public notice while it is on display. This file handles such objections for procedures
-// that a district defines as data. It decides who reads them, and builds the commands that raise and answer them.
-
-// ObjectionWords is what an objection or a reply says. It is stored encrypted in its command, and is no
-// part of the record.
-type ObjectionWords struct {
-	Text  string `json:"text"`
-	Who   string `json:"who,omitempty"`
-	Phone string `json:"phone,omitempty"`
-}
-
-// CaseObjections are the objections of a case as the session may read them.
-type CaseObjections struct {
-	Items    []CaseObjection `json:"items" doc:"the objections, oldest first"`
-	Notice   string          `json:"notice,omitempty" doc:"the notice to which the session can enter an objection now"`
-	MayReply bool            `json:"may_reply"`
-}
-
-// CaseObjection is one objection. Everybody who sees the case reads its number, its times and its result.
-type CaseObjection struct {
-	No       int        `json:"no"`
-	At       time.Time  `json:"at"`
-	TakenBy  string     `json:"taken_by,omitempty" doc:"the clerk at the counter; empty: it came online"`
-	Text     string     `json:"text,omitempty"`
-	Who      string     `json:"who,omitempty"`
-	Phone    string     `json:"phone,omitempty"`
-	Withheld string     `json:"withheld,omitempty" doc:"a sentence that says what is left out and why"`
-	Answered *time.Time `json:"answered,omitempty"`
-	Upheld   bool       `json:"upheld,omitempty"`
-	Answer   string     `json:"answer,omitempty"`
-	By       string     `json:"by,omitempty" doc:"the person who has replied"`
-}
-
-// ObjectionWordsOf returns the text, name and phone stored in the command of an objection or reply. They are empty
-// after the private fields of its case were erased.
-func ObjectionWordsOf(c record.Command) ObjectionWords {
-	var fields map[string]ObjectionWords
-	_ = json.Unmarshal(c.Fields, &fields) // StoreObjection wrote them
-	return fields[procedure.ObjectionField]
-}
+// Residents can object to a public notice while it is on display. This file reads their objections from the case's
+// events, says who investigates them, and keeps that task from being answered until each has a reply. Package
+// objections shows, raises and answers them.
 
 // ObjectionPage returns the path of the page on which residents object to a notice, or "" if it has none.
 func ObjectionPage(p procedure.Procedure, n record.Notice) string {
@@ -70,9 +31,9 @@ func (s *Service) TakesObjections(c record.Case, n record.Notice) bool {
 	return ObjectionPage(p, n) != "" && c.State.Open() && n.MayObject(s.Clock.Today())
 }
 
-// investigationTasks returns the user's open and finished tasks that investigate objections, except those from which
+// InvestigationTasks returns the user's open and finished tasks that investigate objections, except those from which
 // the user is recused.
-func (loaded Loaded) investigationTasks() []record.Task {
+func (loaded Loaded) InvestigationTasks() []record.Task {
 	return slices.DeleteFunc(slices.Clone(loaded.Tasks), func(t record.Task) bool {
 		return !slices.Contains(loaded.Proc.Investigations, t.Stage) || !loaded.HoldsTask(t) ||
 			loaded.checkTaskRecusal(t) != nil
@@ -82,9 +43,9 @@ func (loaded Loaded) investigationTasks() []record.Task {
 // IsDecidingTask reports whether a task is held neither by a helper nor by an added signer, who only advise.
 func IsDecidingTask(t record.Task) bool { return t.Added == "" && t.Owner == nil }
 
-// replyTask returns the open task in which the user may reply to objections, and whether there is one.
-func (loaded Loaded) replyTask() (record.Task, bool) {
-	for _, t := range loaded.investigationTasks() {
+// ReplyTask returns the open task in which the user may reply to objections, and whether there is one.
+func (loaded Loaded) ReplyTask() (record.Task, bool) {
+	for _, t := range loaded.InvestigationTasks() {
 		if t.Unfinished() && IsDecidingTask(t) {
 			return t, true
 		}
@@ -92,9 +53,9 @@ func (loaded Loaded) replyTask() (record.Task, bool) {
 	return record.Task{}, false
 }
 
-// hasOwnInterest reports whether the user is a party to the case, filed it, or represents its filer. Filing a public
+// HasOwnInterest reports whether the user is a party to the case, filed it, or represents its filer. Filing a public
 // procedure does not count, because that is done for a resident.
-func (loaded Loaded) hasOwnInterest() bool {
+func (loaded Loaded) HasOwnInterest() bool {
 	_, filed := loaded.applicantActor()
 	represents := func(d access.Delegated) bool { return d.From == loaded.Case.Initiator }
 	// The filer and the filer's deputy count whichever post they hold now.
@@ -103,186 +64,84 @@ func (loaded Loaded) hasOwnInterest() bool {
 	return loaded.isPartyToCase() || (filed && !loaded.Proc.Public)
 }
 
-// CaseObjections lists a case's objections. Only investigators, auditors, supervisors and the clerk who entered one get
-// its text and the objector's identity. An interest in the case hides the identity from an investigator, and both from
-// an auditor or supervisor. Helpers and added signers of an investigation get only the text.
-func (s *Service) CaseObjections(ctx context.Context, number string) (CaseObjections, error) {
-	out := CaseObjections{Items: []CaseObjection{}}
-	loaded, err := s.LoadCurrent(ctx, number)
-	if err != nil || len(loaded.Proc.Investigations) == 0 {
-		return out, err
-	}
-
-	notices, err := s.CaseNotices(ctx, number)
-	if err != nil {
-		return out, err
-	}
-	for _, n := range notices {
-		if s.TakesObjections(loaded.Case, n) && !loaded.Who.ReadsOnly() {
-			out.Notice = n.ID
-		}
-	}
-
-	_, out.MayReply = loaded.replyTask()
-	tasks, examines := loaded.investigationTasks(), loaded.Who.Has(examinerRoles...) && !loaded.hasOwnInterest()
-	texts := examines || len(tasks) > 0
-	names := examines || (slices.ContainsFunc(tasks, IsDecidingTask) && !loaded.hasOwnInterest())
-	all, err := s.Objections(ctx, number)
-	if err != nil {
-		return out, err
-	}
-
-	for _, o := range all {
-		clerk := o.Raised.Actor
-		by, inPost := loaded.Who.ActorFor(procedure.Holder{
-			Unit: clerk.Unit,
-			Role: clerk.Role,
-			User: clerk.User,
-		}, loaded.Case.Kind)
-		entered := inPost && by.For == ""
-		v, err := s.objectionView(ctx, o, (texts || entered) && !loaded.IsUnrecorded, names || entered)
-		if err != nil {
-			return out, err
-		}
-
-		if v.Text != "" {
-			NoteReading(ctx, loaded.Case, ReadsPrivateFields)
-		}
-		if loaded.IsUnrecorded {
-			v.Withheld, out.MayReply = unrecordedNote, false
-		}
-		out.Items = append(out.Items, v)
-	}
-
-	return out, nil
+// Objection is one objection to a notice of a case. Its text and the reply are stored in the commands of its events.
+type Objection struct {
+	procedure.Objected
+	Raised   procedure.Event
+	Answered *procedure.Event // nil: not yet
+	Reply    procedure.Replied
 }
 
-// objectionView returns o for display. It includes the text and reply only if texts is set, and the objector
-// only if names is too.
-func (s *Service) objectionView(ctx context.Context, o Objection, texts, names bool) (CaseObjection, error) {
-	v := CaseObjection{No: o.No, At: o.Raised.At, Upheld: o.Reply.Upheld}
-	if o.Raised.Actor.Role != procedure.Resident {
-		v.TakenBy = o.Raised.Actor.Title()
+// Objections returns the objections of a case, the oldest first. The caller has checked the scope.
+func (s *Service) Objections(ctx context.Context, number string) (all []Objection, err error) {
+	events, err := s.Reader.Events(ctx, number, 0, 0)
+	for i := 0; err == nil && i < len(events); i++ {
+		switch e := events[i]; e.Type {
+		case procedure.ObjectionRaised:
+			o := Objection{Raised: e}
+			err = json.Unmarshal(e.Data, &o.Objected)
+			all = append(all, o)
+		case procedure.ObjectionAnswered:
+			var reply procedure.Replied
+			err = json.Unmarshal(e.Data, &reply)
+			for n := range all {
+				if slices.Contains(reply.Nos, all[n].No) {
+					all[n].Answered, all[n].Reply = &e, reply
+				}
+			}
+		}
 	}
-	if o.Answered != nil {
-		v.Answered, v.By = &o.Answered.At, o.Answered.Actor.Title()
-	}
-
-	if !texts {
-		v.Withheld = "异议内容和异议人保密，仅督查、审计可查看；公示期满后，核查人员也可查看。"
-		return v, nil
-	}
-	raised, err := s.Reader.Command(ctx, o.Raised.Command)
-	if err != nil {
-		return v, err
-	}
-
-	words := ObjectionWordsOf(raised)
-	v.Text = words.Text
-	switch {
-	case words.Text == "":
-		v.Withheld = "内容已过保存期限，已删除。"
-	case names:
-		v.Who, v.Phone = words.Who, words.Phone
-	default:
-		v.Withheld = "异议人信息保密。"
-	}
-
-	v.Answer, err = s.LoadReplyText(ctx, o)
-	return v, err
+	return all, err
 }
 
-// LoadReplyText returns the text of the reply to an objection, or "" if it has none.
-func (s *Service) LoadReplyText(ctx context.Context, o Objection) (string, error) {
-	if o.Answered == nil {
-		return "", nil
-	}
-	c, err := s.Reader.Command(ctx, o.Answered.Command)
-	return ObjectionWordsOf(c).Text, err
-}
-
-// ObjectionTaker loads a case, and returns it with the user as the clerk who enters a resident's objection. It refuses
-// a read-only post.
-func (s *Service) ObjectionTaker(ctx context.Context, number string) (record.Case, procedure.Actor, error) {
-	loaded, err := s.LoadForReading(ctx, number)
-	if err != nil {
-		return record.Case{}, procedure.Actor{}, err
-	}
-	if loaded.Who.ReadsOnly() {
-		return loaded.Case, procedure.Actor{}, procedure.Errorf(procedure.Forbidden, "post.read_only",
-			"您的岗位仅有查阅权限，无法办理。")
-	}
-	return loaded.Case, loaded.Who.Actor(), nil
-}
-
-// ReplyToObjections stores and sends one reply that upholds or dismisses the objections numbered nos. It refuses an
-// empty text, and a user who holds no open task that investigates them.
-func (s *Service) ReplyToObjections(
-	ctx context.Context, call idempotency.Call, number string, nos []int, upheld bool, text string,
+// blockIfObjectionsOpen adds all of t's answers to blockers if t investigates objections and some objection
+// has no reply yet. Once all have one, it adds the answer that calls them unfounded if one of them is upheld.
+func (s *Service) blockIfObjectionsOpen(
+	ctx context.Context, p procedure.Procedure, t record.Task, blockers map[procedure.Answer]Blocker,
 ) error {
-	stored, err := s.StoredOnce(ctx, call, func() (*record.Command, error) {
-		loaded, err := s.LoadForReading(ctx, number)
-		if err != nil {
-			return nil, err
-		}
-
-		t, holds := loaded.replyTask()
-		switch {
-		case !holds:
-			return nil, procedure.Errorf(procedure.Forbidden, "objection.not_investigator",
-				"异议须在公示期满后由当前核查人员答复。")
-		case strings.TrimSpace(text) == "":
-			return nil, procedure.Invalidf("objection.text", "请写明核查的情况和结论。")
-		}
-
-		// The response shows the objections. If that cannot be recorded, the reply must fail before it is stored.
-		NoteReading(ctx, loaded.Case, ReadsPrivateFields)
-		if err := record.WriteReadings(ctx); err != nil {
-			return nil, err
-		}
-
-		c := procedure.Command{
-			Case:       number,
-			Action:     procedure.ActReply,
-			Task:       t.ID,
-			Actor:      loaded.ActorForTask(t),
-			Answer:     procedure.ObjectionDismissed,
-			Objections: slices.Compact(slices.Sorted(slices.Values(nos))),
-		}
-
-		if upheld {
-			c.Answer = procedure.ObjectionUpheld
-		}
-		return s.StoreObjection(ctx, call, c, ObjectionWords{Text: text})
-	})
+	if !slices.Contains(p.Investigations, t.Stage) {
+		return nil
+	}
+	all, err := s.Objections(ctx, t.Case)
 	if err != nil {
 		return err
 	}
-	return s.SendObjection(ctx, *stored)
+
+	open := slicex.Filter(all, func(o Objection) bool { return o.Answered == nil })
+	if len(open) == 0 {
+		return s.blockUnfounded(ctx, t, all, blockers)
+	}
+	for _, o := range t.Options {
+		blockers[o.Answer] = Blocker{Why: procedure.ObjectionsUnanswered(len(open))}
+	}
+	return nil
 }
 
-// StoreObjection stores the objection or reply command c with its words w, under call's idempotency
-// key. It does not send c.
-func (s *Service) StoreObjection(
-	ctx context.Context, call idempotency.Call, c procedure.Command, w ObjectionWords,
-) (*record.Command, error) {
-	w = ObjectionWords{
-		Text:  strings.TrimSpace(w.Text),
-		Who:   strings.TrimSpace(w.Who),
-		Phone: strings.TrimSpace(w.Phone),
+// blockUnfounded adds flow.Unfounded to blockers if an objection to the latest display is upheld, or one that was
+// answered during t. The only answer of a task is never blocked, since the case could not go on.
+func (s *Service) blockUnfounded(
+	ctx context.Context, t record.Task, all []Objection, blockers map[procedure.Answer]Blocker,
+) error {
+	upheld := slicex.Filter(all, func(o Objection) bool { return o.Reply.Upheld })
+	if len(upheld) == 0 || len(t.Options) == 1 {
+		return nil
 	}
-	fields, err := json.Marshal(map[string]ObjectionWords{procedure.ObjectionField: w})
+	notices, err := s.Reader.CaseNotices(ctx, t.Case)
 	if err != nil {
-		return nil, err
-	}
-	return s.Store(ctx, call, record.Command{Command: c, Fields: fields})
-}
-
-// SendObjection sends the stored command of an objection or reply to the workflow. It returns nil if the engine does
-// not respond, because the relay will resend it. A refusal saves no draft, which would keep the text outside the case.
-func (s *Service) SendObjection(ctx context.Context, c record.Command) error {
-	if err := s.SendAndSettle(ctx, c); !errors.Is(err, ErrUnconfirmed) {
 		return err
+	}
+
+	display := ""
+	for _, n := range notices {
+		if n.Objections != "" {
+			display = n.ID
+		}
+	}
+
+	i := slices.IndexFunc(upheld, func(o Objection) bool { return o.Notice == display || o.Answered.Seq > t.Seq })
+	if i >= 0 {
+		blockers[flow.Unfounded] = Blocker{Why: procedure.Conflictf("objection.upheld",
+			"第 %d 条异议已答复为成立，不能按异议不成立办理。请选择其他处理方式。", upheld[i].No)}
 	}
 	return nil
 }

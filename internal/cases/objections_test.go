@@ -10,7 +10,7 @@ import (
 func TestWhoRepliesToObjections(t *testing.T) {
 	t.Parallel()
 	rule := ruleOf(t, func(s *sample) bool {
-		_, may := s.replyTask()
+		_, may := s.ReplyTask()
 		return may
 	}, func(s *sample) { s.Proc.Investigations = []string{"review"} })
 	rule.gives(true, "the investigator")
@@ -24,7 +24,7 @@ func TestWhoRepliesToObjections(t *testing.T) {
 
 func TestWhoHasAnInterestInACase(t *testing.T) {
 	t.Parallel()
-	rule := ruleOf(t, func(s *sample) bool { return s.hasOwnInterest() })
+	rule := ruleOf(t, func(s *sample) bool { return s.HasOwnInterest() })
 	moved := asUser("sun", "street", procedure.StreetOffice)
 	rule.gives(false, "the reviewer")
 	rule.gives(false, "his deputy", asDeputy)

@@ -164,7 +164,7 @@ func (r payoutReader) describe(tr Transfer, today payoutForm) []payout {
 // describeReturn returns a note with the bank's reason for a return, if the user may read the account of a row. The
 // reason may quote the account.
 func (r payoutReader) describeReturn(returned Transfer, row payments.Row) []string {
-	why := r.eventWithoutWithheld(returned.returnReport).Note
+	why := r.EventWithoutWithheld(returned.returnReport).Note
 	if why == "" || strings.Contains(row.Account, hiddenPayoutCell) {
 		return nil
 	}

@@ -19,12 +19,12 @@ import (
 // also removes the hashes that cover them, because a reader who knows everything else could find a telephone number
 // by brute force.
 
-// examinerRoles may read every field of a case, because it is their duty to check how it was handled.
-var examinerRoles = []procedure.Role{procedure.Auditor, procedure.Supervision}
+// ExaminerRoles may read every field of a case, because it is their duty to check how it was handled.
+var ExaminerRoles = []procedure.Role{procedure.Auditor, procedure.Supervision}
 
 // IsExaminer reports whether the user is an auditor or supervisor, who may read all private fields.
 func IsExaminer(ctx context.Context) bool {
-	return access.From(ctx).Has(examinerRoles...)
+	return access.From(ctx).Has(ExaminerRoles...)
 }
 
 // HiddenFields returns the form fields that the user may not read. Auditors and supervisors read all fields, and the
@@ -37,7 +37,7 @@ func (loaded Loaded) HiddenFields() ([]string, error) {
 
 	_, applicant := loaded.applicantActor()
 	applicant = applicant && !loaded.isPartyToCase()
-	if (applicant && len(loaded.Proc.Computed) == 0) || loaded.Who.Has(examinerRoles...) {
+	if (applicant && len(loaded.Proc.Computed) == 0) || loaded.Who.Has(ExaminerRoles...) {
 		return nil, nil
 	}
 
@@ -307,7 +307,7 @@ func (s *Service) withheldFiles(
 	events, err := s.Reader.EventsWithFiles(ctx, loaded.Case.Number, sought)
 	// Who may read an opinion depends on its task. Load that task too, since it may be superseded.
 	if err == nil && len(loaded.Withheld.Opinions) > 0 {
-		loaded.Tasks, err = s.addNamedTasks(ctx, loaded, events)
+		loaded.Tasks, err = s.AddNamedTasks(ctx, loaded, events)
 	}
 	for _, e := range events {
 		ids = append(ids, loaded.WithheldEventFiles(e, hidden)...)
@@ -315,9 +315,9 @@ func (s *Service) withheldFiles(
 	return ids, err
 }
 
-// redactEvent returns e without its hashes, and without the given fields in a start event's facts or an answer's form.
+// RedactEvent returns e without its hashes, and without the given fields in a start event's facts or an answer's form.
 // If fields is empty, it returns e unchanged, with its hashes.
-func redactEvent(e procedure.Event, fields []string) (procedure.Event, error) {
+func RedactEvent(e procedure.Event, fields []string) (procedure.Event, error) {
 	if len(fields) == 0 {
 		return e, nil
 	}
@@ -399,4 +399,21 @@ func (s *Service) HiddenFields(ctx context.Context, number string) (record.Case,
 	}
 	hidden, err := loaded.HiddenFields()
 	return loaded.Case, hidden, err
+}
+
+// AddNamedTasks returns the current tasks of a case together with the superseded ones that some of its events name.
+func (s *Service) AddNamedTasks(ctx context.Context, loaded Loaded, events []procedure.Event) ([]record.Task, error) {
+	for _, e := range events {
+		var p procedure.Tasked
+		if json.Unmarshal(e.Data, &p) != nil || p.Task == "" || loaded.FindTask(p.Task).ID != "" {
+			continue
+		}
+		t, err := s.Reader.Task(ctx, loaded.Who.Scope, p.Task)
+		if err == nil {
+			loaded.Tasks = append(loaded.Tasks, loaded.redactTask(t))
+		} else if !procedure.IsNotFound(err) { // the id may be that of a copy
+			return nil, err
+		}
+	}
+	return loaded.Tasks, nil
 }

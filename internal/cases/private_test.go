@@ -149,7 +149,7 @@ func TestAHiddenFieldLeavesNoTraceInAnEvent(t *testing.T) {
 
 	want := events(`{"amount":2}`, "")
 	for i, e := range events(`{"phone":"1","amount":2}`, "hash") {
-		got, err := redactEvent(e, []string{"phone"})
+		got, err := RedactEvent(e, []string{"phone"})
 		require.NoError(t, err)
 		require.Equal(t, want[i], got)
 	}

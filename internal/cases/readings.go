@@ -21,7 +21,7 @@ const (
 	TakesPapers        = "打印或下载文书"
 )
 
-const unrecordedNote = "操作日志暂时无法写入，本页不显示保密字段，也暂不能办理。请通知运维人员，恢复后刷新本页。"
+const UnrecordedNote = "操作日志暂时无法写入，本页不显示保密字段，也暂不能办理。请通知运维人员，恢复后刷新本页。"
 
 // NoteReading notes that the response shows the user private data of a case. The entry is filed under the case's unit,
 // so that its auditor sees it wherever the user works.
@@ -110,8 +110,8 @@ func (r Reading) NoteChanges(changes []procedure.ChangedValue) {
 	}
 }
 
-// noteEvent notes the form and the changes of an event, and the facts with which a case has started.
-func (r Reading) noteEvent(line EventView) {
+// NoteEvent notes the form and the changes of an event, and the facts with which a case has started.
+func (r Reading) NoteEvent(line EventView) {
 	r.NoteForm(line.Fields)
 	r.NoteChanges(line.Changes)
 

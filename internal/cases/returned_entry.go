@@ -97,6 +97,6 @@ func (s *Service) loadReturnedFiles(ctx context.Context, returned record.Task) (
 		return nil, err
 	}
 
-	answer := slicex.First(events, func(e procedure.Event) bool { return answeredTask(e) == returned.ID })
+	answer := slicex.First(events, func(e procedure.Event) bool { return AnsweredTask(e) == returned.ID })
 	return s.loadLooseFiles(ctx, answer.Files)
 }

@@ -8,10 +8,10 @@ import (
 	"gongzhi/internal/record"
 )
 
-// otherUnitsByTask returns, by task id, the other units for which the person who answered a task has also answered in
+// OtherUnitsByTask returns, by task id, the other units for which the person who answered a task has also answered in
 // the same phase (segment) of the case. Somebody who works in both a subdistrict office and a community may give the
 // opinions of both, and readers must not take them for two people's.
-func (loaded Loaded) otherUnitsByTask() map[string][]string {
+func (loaded Loaded) OtherUnitsByTask() map[string][]string {
 	type key struct{ user, segment string }
 	keyOf := func(t record.Task) (_ key, answered bool) {
 		stage, _ := loaded.Proc.Stage(t.Stage)
@@ -41,8 +41,8 @@ func (loaded Loaded) otherUnitsByTask() map[string][]string {
 	return units
 }
 
-// answeredTask returns the id of the task that e answers, or "" if e is not a TaskAnswered event.
-func answeredTask(e procedure.Event) string {
+// AnsweredTask returns the id of the task that e answers, or "" if e is not a TaskAnswered event.
+func AnsweredTask(e procedure.Event) string {
 	var p procedure.Tasked
 	if e.Type != procedure.TaskAnswered || json.Unmarshal(e.Data, &p) != nil {
 		return ""

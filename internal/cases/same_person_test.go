@@ -11,7 +11,7 @@ import (
 func TestReadersLearnThatOnePersonHasAnsweredForSeveralUnits(t *testing.T) {
 	t.Parallel()
 	none := map[string][]string{}
-	rule := ruleOf(t, (*sample).otherUnitsByTask, func(s *sample) {
+	rule := ruleOf(t, (*sample).OtherUnitsByTask, func(s *sample) {
 		s.task.Holder.UnitName = "街道"
 		s.other.Holder.Unit, s.other.Holder.UnitName = "community", "社区"
 		s.agree(s.task, "li")
@@ -36,6 +36,6 @@ func TestOnlyAnAnswerNamesAnAnsweredTask(t *testing.T) {
 	t.Parallel()
 	task := procedure.Tasked{Task: "G-1.1"}
 
-	assert.Equal(t, "G-1.1", answeredTask(eventWithData(t, procedure.TaskAnswered, task)))
-	assert.Empty(t, answeredTask(eventWithData(t, procedure.TaskReminded, task)))
+	assert.Equal(t, "G-1.1", AnsweredTask(eventWithData(t, procedure.TaskAnswered, task)))
+	assert.Empty(t, AnsweredTask(eventWithData(t, procedure.TaskReminded, task)))
 }

@@ -116,7 +116,7 @@ func (loaded Loaded) mayNotReadMinutes() bool {
 	decides := slices.ContainsFunc(loaded.Tasks, func(t record.Task) bool {
 		return t.Stage == loaded.secretariat.Stage && loaded.HoldsTask(t)
 	})
-	return !isSecretary && !decides && !loaded.Who.Has(slices.Concat(loaded.secretariat.Attendants, examinerRoles)...)
+	return !isSecretary && !decides && !loaded.Who.Has(slices.Concat(loaded.secretariat.Attendants, ExaminerRoles)...)
 }
 
 // hasMinutes reports whether the files of e are the minutes of a meeting.

@@ -129,7 +129,7 @@ func (s *Service) loadMeetingBrief(ctx context.Context, loaded Loaded, d *CaseDe
 	}
 
 	stage, _ := loaded.Proc.Stage(loaded.secretariat.Stage)
-	brief, err := s.loadBrief(ctx, loaded, d.Filing, stage.Name, procedure.Set{}, events)
+	brief, err := s.LoadBrief(ctx, loaded, d.Filing, stage.Name, procedure.Set{}, events)
 	warnings := listWarnings(d, record.Task{Options: stage.Options}, stage, s.Intakes[loaded.Case.Kind].WarnsOnly)
 	brief.Findings = slices.Concat(brief.Findings, warnings)
 	return brief, err

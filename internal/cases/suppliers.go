@@ -17,12 +17,12 @@ func (loaded Loaded) hidesSupplier(e procedure.Event) bool {
 
 // mayKnowSuppliers reports whether the user is an auditor or supervisor, or works in the unit that filed the purchase.
 func (loaded Loaded) mayKnowSuppliers() bool {
-	return loaded.Who.Has(examinerRoles...) || loaded.Who.Tenure().WorksIn(loaded.Case.Unit)
+	return loaded.Who.Has(ExaminerRoles...) || loaded.Who.Tenure().WorksIn(loaded.Case.Unit)
 }
 
-// hasHiddenSupplier reports whether any event of the case names a supplier whom the session may not know. The hashes of
+// HasHiddenSupplier reports whether any event of the case names a supplier whom the session may not know. The hashes of
 // all later events cover that name.
-func (s *Service) hasHiddenSupplier(ctx context.Context, loaded Loaded) (bool, error) {
+func (s *Service) HasHiddenSupplier(ctx context.Context, loaded Loaded) (bool, error) {
 	if loaded.mayKnowSuppliers() {
 		return false, nil
 	}
@@ -35,9 +35,9 @@ func openedBySupplier(e procedure.Event) bool {
 	return e.Type == procedure.ChildOpened && e.Actor.Role == procedure.Supplier
 }
 
-// eventWithoutSupplier returns an event without a supplier's name and code, and without the hashes that could
+// EventWithoutSupplier returns an event without a supplier's name and code, and without the hashes that could
 // confirm a guess of them.
-func eventWithoutSupplier(e procedure.Event) procedure.Event {
+func EventWithoutSupplier(e procedure.Event) procedure.Event {
 	e.Hash, e.Prev = "", ""
 	if openedBySupplier(e) {
 		e.Actor = procedure.Actor{

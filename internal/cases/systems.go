@@ -101,7 +101,7 @@ func (s *Service) loadAdditions(ctx context.Context, loaded Loaded) ([]procedure
 
 	var notes []string
 	for _, e := range events {
-		if e, err = redactEvent(e, hidden); err != nil {
+		if e, err = RedactEvent(e, hidden); err != nil {
 			return nil, err
 		}
 		notes = append(notes, e.Note)

@@ -45,10 +45,10 @@ func (s *Service) hasOnlyDisabledHolders(ctx context.Context, t record.Task) (bo
 	return allDisabled(users), err
 }
 
-// specifyUnmannedCause returns text, the sentence of event e. For a TaskUnmanned event it replaces "vacant or disabled"
+// SpecifyUnmannedCause returns text, the sentence of event e. For a TaskUnmanned event it replaces "vacant or disabled"
 // by the cause that applied on e's day. It leaves text unchanged if a holder of that day can act now, and in a closed
 // case, because later merges and appointments go on changing the posts of past days.
-func (s *Service) specifyUnmannedCause(
+func (s *Service) SpecifyUnmannedCause(
 	ctx context.Context, loaded Loaded, e procedure.Event, text string,
 ) (string, error) {
 	var p procedure.Tasked

@@ -16,7 +16,7 @@ func TestTheRecordSaysWhyNobodyCouldActOnATask(t *testing.T) {
 	}
 	rule := serviceRuleOf(t, func(w *workplace) (string, error) {
 		event := w.Events[len(w.Events)-1]
-		return w.service.specifyUnmannedCause(t.Context(), Loaded{Case: w.Case, Tasks: w.Tasks}, event, either)
+		return w.service.SpecifyUnmannedCause(t.Context(), Loaded{Case: w.Case, Tasks: w.Tasks}, event, either)
 	}, func(w *workplace) {
 		w.Review().Holder.UnitName, w.Review().Holder.RoleName = "东街", "办公室"
 		w.Log(procedure.TaskUnmanned, procedure.SystemEngine, procedure.Tasked{Task: w.Review().ID, Text: either})

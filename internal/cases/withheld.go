@@ -62,12 +62,12 @@ func (s *Service) applyWithheld(ctx context.Context, loaded Loaded) (Loaded, err
 }
 
 // readsOpinion reports whether the user is among the readers of a private opinion. These are the applicant, unless the
-// form names him as a party and somebody else has filed it; auditors and supervisors (examinerRoles); and the posts of
+// form names him as a party and somebody else has filed it; auditors and supervisors (ExaminerRoles); and the posts of
 // the opinion's own stage and of the stages in o.Readers, unless the user is recused for a conflict of interest. A
 // clerk who works for such a post is no reader.
 func (loaded Loaded) readsOpinion(o procedure.PrivateOpinion) bool {
 	_, isApplicant := loaded.applicantActor()
-	if (isApplicant && !loaded.isPartyToCase()) || loaded.Who.Has(examinerRoles...) {
+	if (isApplicant && !loaded.isPartyToCase()) || loaded.Who.Has(ExaminerRoles...) {
 		return true
 	}
 	return slices.ContainsFunc(loaded.Tasks, func(t record.Task) bool {
@@ -187,9 +187,9 @@ func (loaded Loaded) withholdsNote(e procedure.Event) bool {
 	return e.Note != "" && loaded.isPrivateAnswer(e, loaded.withholdsAnswer)
 }
 
-// eventWithoutWithheld returns e without the names and the opinion that are withheld from the user, and
+// EventWithoutWithheld returns e without the names and the opinion that are withheld from the user, and
 // without its hashes.
-func (loaded Loaded) eventWithoutWithheld(e procedure.Event) procedure.Event {
+func (loaded Loaded) EventWithoutWithheld(e procedure.Event) procedure.Event {
 	if loaded.hidesComplaint(e) {
 		return anonymousComplaint(e)
 	}
@@ -221,13 +221,13 @@ func (s *Service) hasWithheld(ctx context.Context, loaded Loaded) (bool, error) 
 	}), err
 }
 
-// hidesHashes reports whether the hashes of the case cover anything that the user may not read. hidden are
+// HidesHashes reports whether the hashes of the case cover anything that the user may not read. hidden are
 // his hidden fields.
-func (s *Service) hidesHashes(ctx context.Context, loaded Loaded, hidden []string) (bool, error) {
+func (s *Service) HidesHashes(ctx context.Context, loaded Loaded, hidden []string) (bool, error) {
 	if len(hidden) > 0 {
 		return true, nil
 	}
-	if hides, err := s.hasHiddenSupplier(ctx, loaded); hides || err != nil {
+	if hides, err := s.HasHiddenSupplier(ctx, loaded); hides || err != nil {
 		return hides, err
 	}
 	return s.hasWithheld(ctx, loaded)

@@ -8,6 +8,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/history"
 	"gongzhi/internal/payments/money"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
@@ -60,7 +61,7 @@ func (s *Service) caseFilter(ctx context.Context, in CaseQuery) (record.CaseFilt
 		return f, err
 	}
 	f.Open = new(true)
-	f.Numbers, err = s.Cases.ListOnStep(ctx, p, in.Step, in.Overdue)
+	f.Numbers, err = s.flowcharts().ListOnStep(ctx, p, in.Step, in.Overdue)
 	return f, err
 }
 
@@ -196,12 +197,12 @@ func (s *Service) getCase(ctx context.Context, in *caseInput) (*rest.Reply[*case
 }
 
 func (s *Service) listCaseEvents(ctx context.Context, in *eventsInput) (*rest.Reply[[]cases.EventView], error) {
-	return rest.ReplyOf(s.Cases.Events(ctx, in.Number, in.AfterSeq, in.Limit))
+	return rest.ReplyOf(s.caseHistory().Events(ctx, in.Number, in.AfterSeq, in.Limit))
 }
 
 // verifyCase recomputes the hash chain of a case.
 func (s *Service) verifyCase(ctx context.Context, in *rest.CasePath) (*rest.Reply[*cases.Verification], error) {
-	return rest.ReplyOf(s.Cases.Verify(ctx, in.Number))
+	return rest.ReplyOf(s.caseHistory().Verify(ctx, in.Number))
 }
 
 // listArchiveParts lists the parts of a case's archive, such as its attachments and notices.
@@ -269,4 +270,8 @@ func (s *Service) getDeskCounts(ctx context.Context, _ *rest.None) (*rest.Reply[
 
 func (s *Service) listCopies(ctx context.Context, in *copiesInput) (*rest.Reply[record.Page[record.Copy]], error) {
 	return rest.ReplyOf(s.Reader.Copies(ctx, access.From(ctx).Scope, in.Unread, in.After, in.Limit))
+}
+
+func (s *Service) caseHistory() history.Service {
+	return history.Service{Cases: s.Cases, Paths: s.flowcharts(), Reader: s.Cases.Reader, Intakes: s.Cases.Intakes}
 }

@@ -66,7 +66,7 @@ func (s *Service) documentKinds() []document.Kind {
 	}
 	origin := func(ctx context.Context) string { return s.Proxies.Origin(ctx, s.PublicURL) }
 	return []document.Kind{
-		caseforms.Approval(s.Cases.Summarize),
+		caseforms.Approval(s.caseHistory().Summarize),
 		caseforms.Receipt(origin),
 		caseforms.Letters(s.Cases.Reader.CaseFiling),
 		noticedoc.Kind(link),

@@ -3,6 +3,7 @@ package caseapi
 import (
 	"context"
 
+	"gongzhi/internal/cases/flowchart"
 	"gongzhi/internal/procedure"
 	"gongzhi/server/rest"
 )
@@ -14,9 +15,13 @@ func (s *Service) getProcedureGraph(ctx context.Context, in *rest.KindPath) (*re
 	if err != nil {
 		return nil, err
 	}
-	return rest.ReplyOf(s.Cases.CountOnGraph(ctx, p))
+	return rest.ReplyOf(s.flowcharts().CountOnGraph(ctx, p))
 }
 
 func (s *Service) getCaseGraph(ctx context.Context, in *rest.CasePath) (*rest.Reply[procedure.Graph], error) {
-	return rest.ReplyOf(s.Cases.Graph(ctx, in.Number))
+	return rest.ReplyOf(s.flowcharts().Graph(ctx, in.Number))
+}
+
+func (s *Service) flowcharts() flowchart.Service {
+	return flowchart.Service{Cases: s.Cases, Reader: s.Cases.Reader, Definitions: s.Cases.Definitions, Clock: s.Cases.Clock}
 }

@@ -9,6 +9,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/objections"
 	"gongzhi/internal/personal"
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/procedure"
@@ -176,7 +177,7 @@ func (s *Service) objectPublicly(
 func (s *Service) takeObjection(
 	ctx context.Context, in *rest.CaseBody[CounterObjection],
 ) (*rest.Reply[PublicReceipt], error) {
-	c, by, err := s.Cases.ObjectionTaker(ctx, in.Number)
+	c, by, err := s.objectionService().ObjectionTaker(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
@@ -227,7 +228,7 @@ func (s *Service) raiseObjection(
 			Actor:  by,
 			Notice: &procedure.Posted{Notice: n.ID},
 		}
-		return s.Cases.StoreObjection(ctx, rest.CallOf(ctx), command, cases.ObjectionWords{
+		return s.objectionService().StoreObjection(ctx, rest.CallOf(ctx), command, objections.ObjectionWords{
 			Text:  o.Text,
 			Who:   o.Who,
 			Phone: o.Phone,
@@ -238,7 +239,7 @@ func (s *Service) raiseObjection(
 	}
 
 	telemetry.NoteCase(ctx, c.Number)
-	if err := s.Cases.SendObjection(ctx, *stored); err != nil {
+	if err := s.objectionService().SendObjection(ctx, *stored); err != nil {
 		return nil, err
 	}
 	return rest.Answer(PublicReceipt{Number: c.Number, Code: code}), nil
@@ -246,14 +247,14 @@ func (s *Service) raiseObjection(
 
 func (s *Service) listCaseObjections(
 	ctx context.Context, in *rest.CasePath,
-) (*rest.Reply[cases.CaseObjections], error) {
-	return rest.ReplyOf(s.Cases.CaseObjections(ctx, in.Number))
+) (*rest.Reply[objections.CaseObjections], error) {
+	return rest.ReplyOf(s.objectionService().CaseObjections(ctx, in.Number))
 }
 
 func (s *Service) replyToObjections(
 	ctx context.Context, in *rest.CaseBody[ObjectionReply],
-) (*rest.Reply[cases.CaseObjections], error) {
-	err := s.Cases.ReplyToObjections(ctx, rest.CallOf(ctx), in.Number, in.Body.Nos, in.Body.Upheld, in.Body.Answer)
+) (*rest.Reply[objections.CaseObjections], error) {
+	err := s.objectionService().ReplyToObjections(ctx, rest.CallOf(ctx), in.Number, in.Body.Nos, in.Body.Upheld, in.Body.Answer)
 	if err != nil {
 		return nil, err
 	}
@@ -284,7 +285,7 @@ func (s *Service) followObjection(ctx context.Context, command record.Command) (
 		Objector: true,
 		Asks:     []FollowedAsk{},
 		Sentence: "异议已收到，正在核查。",
-		Steps:    []FollowedStep{{At: command.At, Text: "您提出了异议", Note: cases.ObjectionWordsOf(command).Text}},
+		Steps:    []FollowedStep{{At: command.At, Text: "您提出了异议", Note: objections.ObjectionWordsOf(command).Text}},
 	}
 
 	switch i := slices.IndexFunc(all, func(o cases.Objection) bool { return o.Raised.Command == command.ID }); {
@@ -292,7 +293,7 @@ func (s *Service) followObjection(ctx context.Context, command record.Command) (
 		out.Open, out.Sentence = false, "该异议未能登记。"+procedure.FullStop(command.Reason)
 	case i >= 0 && all[i].Answered != nil:
 		o := all[i]
-		reply, err := s.Cases.LoadReplyText(ctx, o)
+		reply, err := s.objectionService().LoadReplyText(ctx, o)
 		if err != nil {
 			return nil, err
 		}
@@ -313,4 +314,8 @@ func (s *Service) followObjection(ctx context.Context, command record.Command) (
 	}
 
 	return rest.Answer(out), nil
+}
+
+func (s *Service) objectionService() objections.Service {
+	return objections.Service{Cases: s.Cases, Reader: s.Cases.Reader}
 }

@@ -14,6 +14,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/history"
 	"gongzhi/internal/document"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/wording"
@@ -71,7 +72,7 @@ type deadline struct {
 }
 
 // Approval returns the document kind of the approval form (审批表). summarize reads a case as the session may see it.
-func Approval(summarize func(context.Context, string) (*cases.Summary, error)) document.Kind {
+func Approval(summarize func(context.Context, string) (*history.Summary, error)) document.Kind {
 	return document.Define(document.Spec[approval]{
 		Key:           "approval",
 		Title:         "审批表",
@@ -135,7 +136,7 @@ func formatMoment(t time.Time) string {
 }
 
 // newApproval returns the template data of a case's approval form.
-func newApproval(d *cases.Summary, of document.Case) (approval, error) {
+func newApproval(d *history.Summary, of document.Case) (approval, error) {
 	const titleLength = 30
 	c, tasks := d.Case, markLapsed(withoutOwnTasks(of.Procedure, d.Tasks), d.HasLapsed)
 	tasks = markEarlierAmounts(tasks, of)

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/history"
 	"gongzhi/internal/document"
 	"gongzhi/internal/document/documenttest"
 	"gongzhi/internal/procedure"
@@ -16,7 +17,7 @@ import (
 )
 
 // printApproval returns the text of an approval form. template is its markup.
-func printApproval(t *testing.T, template string, d cases.Summary, of document.Case) string {
+func printApproval(t *testing.T, template string, d history.Summary, of document.Case) string {
 	t.Helper()
 	d.HasLapsed = func(string) bool { return false }
 	a, err := newApproval(&d, of)
@@ -51,7 +52,7 @@ func TestTheProgramsOwnTasksAreNotPrinted(t *testing.T) {
 			t.Parallel()
 			tc.task.Title = "这一步"
 			tc.task.ClosedAt = new(time.Unix(0, 0))
-			var d cases.Summary
+			var d history.Summary
 			d.Tasks = []cases.TaskView{{Task: tc.task}, {Task: tc.task}, {Task: tc.task}} // three are summed up too
 			text := printApproval(t, approvalTemplate, d, of)
 			if tc.printed {
@@ -65,7 +66,7 @@ func TestTheProgramsOwnTasksAreNotPrinted(t *testing.T) {
 
 func TestDeadlinesArePrintedOnRequestOrByADistrictsTemplate(t *testing.T) {
 	t.Parallel()
-	var d cases.Summary
+	var d history.Summary
 	d.Deadlines = []cases.DeadlineView{{StateName: "按期结束"}}
 	require.NotContains(t, printApproval(t, approvalTemplate, d, document.Case{}), "期限")
 	require.Contains(t, printApproval(t, approvalTemplate, d, document.Case{
@@ -81,7 +82,7 @@ func TestAResultTableHasItsOwnColumns(t *testing.T) {
 	narrow.AddRow("丁一", "7")
 	wide := hook.BriefTable{Columns: make([]hook.BriefColumn, 5)}
 	wide.AddRow("一", "二", "三", "四", "五")
-	text := printApproval(t, approvalTemplate, cases.Summary{
+	text := printApproval(t, approvalTemplate, history.Summary{
 		Brief: hook.Brief{Tables: []hook.BriefTable{narrow, wide}},
 	}, document.Case{})
 	require.Contains(t, text, "\n姓名 | 得票（需 ≥ 5 票）\n丁一 | 7\n")
@@ -90,7 +91,7 @@ func TestAResultTableHasItsOwnColumns(t *testing.T) {
 
 func TestAChoiceIsPrintedAsTheBodyThatItStandsFor(t *testing.T) {
 	t.Parallel()
-	d := cases.Summary{ChoiceNames: map[string]string{"by": "望潮街道"}}
+	d := history.Summary{ChoiceNames: map[string]string{"by": "望潮街道"}}
 	d.Filing.Schema = []byte(`{"properties":{"by":{"title":"提议人","oneOf":[{"const":"street","title":"街道或者乡镇"}]}}}`)
 	d.Filing.Form = []byte(`{"by":"street"}`)
 	require.Contains(t, printApproval(t, approvalTemplate, d, document.Case{}), "提议人 | 望潮街道")
@@ -113,7 +114,7 @@ func TestAFinishedStageIsNotPrintedAsTheCurrentOne(t *testing.T) {
 
 func TestTheFilerIsNotCalledTheClerkWhereClerksAreNamed(t *testing.T) {
 	t.Parallel()
-	var d cases.Summary
+	var d history.Summary
 	d.Case.InitiatorName = "崔一"
 	var of document.Case
 	require.Regexp(t, `经办人\W+崔一`, printApproval(t, approvalTemplate, d, of))

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/objections"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
 	"gongzhi/server/residents"
@@ -85,7 +86,7 @@ func (d *definitionCase) replyToObjections(t *sim.Turn) {
 		return
 	}
 
-	var all cases.CaseObjections
+	var all objections.CaseObjections
 	t.By.Get("/cases/" + d.Number + "/objections").Into(&all)
 	for _, o := range all.Items {
 		if o.Answered == nil && all.MayReply {

@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/objections"
 	"gongzhi/internal/procedure"
 	"gongzhi/server/residents"
 	"gongzhi/test/sim"
@@ -45,7 +45,7 @@ func TestObjectionsToADisplayAreAnsweredBeforeTheCaseGoesOn(t *testing.T) {
 			})
 		}
 		follow := func(code string) residents.Followed { return FollowCode(neighbour, code) }
-		list := func(by *sim.Actor) (all cases.CaseObjections) {
+		list := func(by *sim.Actor) (all objections.CaseObjections) {
 			by.Get(path).Into(&all)
 			return all
 		}

@@ -1,14 +1,14 @@
-package cases
+package flowchart
 
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/cases"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 )
@@ -17,8 +17,8 @@ import (
 // says what this case has done there.
 
 // Graph returns the graph of a case that the session sees, with its marks.
-func (s *Service) Graph(ctx context.Context, number string) (procedure.Graph, error) {
-	loaded, err := s.LoadForReading(ctx, number)
+func (s Service) Graph(ctx context.Context, number string) (procedure.Graph, error) {
+	loaded, err := s.Cases.LoadForReading(ctx, number)
 	if err != nil {
 		return procedure.Graph{}, err
 	}
@@ -27,52 +27,25 @@ func (s *Service) Graph(ctx context.Context, number string) (procedure.Graph, er
 	if err != nil {
 		return procedure.Graph{}, err
 	}
-	path, err := s.tracePath(ctx, loaded, events)
+	path, err := s.TracePath(ctx, loaded, events)
 	if err != nil {
 		return procedure.Graph{}, err
 	}
 
-	filing, err := s.filingWithCurrentFacts(ctx, events)
+	filing, err := s.Cases.FilingWithCurrentFacts(ctx, events)
 	if err != nil {
 		return procedure.Graph{}, err
 	}
 	g := path.Marked(loaded.Proc, filing)
 	for _, step := range g.Steps {
-		loaded.addTasksToMark(step)
+		addTasksToMark(loaded, step)
 	}
 
 	return *g, nil
 }
 
-// filingWithCurrentFacts returns a case's filing with the facts of its last answer that had the whole form,
-// as corrected since.
-func (s *Service) filingWithCurrentFacts(ctx context.Context, events []procedure.Event) (procedure.Filing, error) {
-	filing, err := procedure.FilingOf(events)
-	if err != nil {
-		return filing, err
-	}
-
-	for i, e := range slices.Backward(events) {
-		var answered procedure.Answered
-		if e.Type != procedure.TaskAnswered || json.Unmarshal(e.Data, &answered) != nil || answered.Amends == nil ||
-			answered.Amends.Part != nil {
-			continue
-		}
-		made, err := s.Reader.Command(ctx, e.Command)
-		if err != nil && !procedure.IsNotFound(err) {
-			return filing, err
-		}
-		if made.Amended != nil {
-			filing.Facts, events = made.Amended.Facts, events[i:]
-		}
-		break
-	}
-
-	return s.applyCorrections(ctx, filing, events)
-}
-
 // addTasksToMark adds to the mark of a step who has answered it or is awaited, its deadline, and its clocks.
-func (loaded Loaded) addTasksToMark(step procedure.GraphStep) {
+func addTasksToMark(loaded cases.Loaded, step procedure.GraphStep) {
 	mark := step.Mark
 	var holders []string
 	for _, what := range step.Waits {

@@ -1,24 +1,25 @@
-package cases
+package flowchart
 
 import (
 	"cmp"
 	"context"
 	"slices"
 
+	"gongzhi/internal/cases"
 	"gongzhi/internal/cases/casepath"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
 	"gongzhi/internal/procedure/graph"
 )
 
-// tracePath returns the path that a case has taken through its procedure, including which answers no longer count
+// TracePath returns the path that a case has taken through its procedure, including which answers no longer count
 // after a return or a correction. The page's header, the flowchart and the printed approval form all use it.
-func (s *Service) tracePath(ctx context.Context, loaded Loaded, events []procedure.Event) (*casepath.Path, error) {
+func (s Service) TracePath(ctx context.Context, loaded cases.Loaded, events []procedure.Event) (*casepath.Path, error) {
 	var d *flow.Definition // nil for a built-in procedure
 	if loaded.Proc.Definition != "" {
 		published, err := s.Definitions.Published(ctx, loaded.Proc.Kind, loaded.Proc.Version)
 		if published == nil {
-			return nil, cmp.Or[error](err, ErrNoProcedure)
+			return nil, cmp.Or[error](err, cases.ErrNoProcedure)
 		}
 		d = published.Definition
 	}
@@ -49,8 +50,8 @@ func (s *Service) tracePath(ctx context.Context, loaded Loaded, events []procedu
 
 // readRework returns the stages that a correction, the last of events, has asked again or taken off the
 // path. d may be nil.
-func (s *Service) readRework(
-	ctx context.Context, loaded Loaded, d *flow.Definition, events []procedure.Event,
+func (s Service) readRework(
+	ctx context.Context, loaded cases.Loaded, d *flow.Definition, events []procedure.Event,
 ) (r casepath.Rework, _ error) {
 	last := events[len(events)-1]
 	made, err := s.Reader.Command(ctx, last.Command)
@@ -61,7 +62,7 @@ func (s *Service) readRework(
 	correction, rework := *made.Correction, *cmp.Or(made.Correction.Rework, &procedure.Rework{})
 	if corrected, _ := last.AsCorrected(); corrected.Proposal != 0 {
 		rework.Stages = slices.Concat(rework.Stages,
-			loaded.listReconsidered(correction.Confirmers, events[corrected.Proposal:]))
+			listReconsidered(loaded, correction.Confirmers, events[corrected.Proposal:]))
 	}
 
 	r.Stages, correction.Rework = rework.Stages, &rework
@@ -87,9 +88,9 @@ func (s *Service) readRework(
 
 // listReconsidered returns the review stages of the confirmers who have answered Reconsider in events. The stored
 // Rework does not include these stages.
-func (loaded Loaded) listReconsidered(confirmers []procedure.Confirmer, events []procedure.Event) (stages []string) {
+func listReconsidered(loaded cases.Loaded, confirmers []procedure.Confirmer, events []procedure.Event) (stages []string) {
 	for _, e := range events {
-		t := loaded.FindTask(answeredTask(e))
+		t := loaded.FindTask(cases.AnsweredTask(e))
 		i := slices.IndexFunc(confirmers, func(c procedure.Confirmer) bool { return t.WasOpenedFor(c.Holder) })
 		if i >= 0 && t.Stage == procedure.ConfirmationStage && t.Answer == procedure.Reconsider {
 			stages = append(stages, confirmers[i].Review)

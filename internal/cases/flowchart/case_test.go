@@ -1,4 +1,4 @@
-package cases
+package flowchart
 
 import (
 	"testing"
@@ -13,7 +13,7 @@ func TestAStepIsLateFromTheMomentItsOpenTaskIsDue(t *testing.T) {
 	t.Parallel()
 	rule := ruleOf(t, func(s *sample) bool {
 		step := procedure.GraphStep{Stages: []string{"review"}, Mark: &procedure.StepMark{State: procedure.MarkCurrent}}
-		s.addTasksToMark(step)
+		addTasksToMark(s.Loaded, step)
 		return step.Mark.Late
 	})
 	due := func(s *sample) { s.task.Due = &s.Now }
@@ -31,7 +31,7 @@ func TestWhoAndWhichDeadlineAStepNames(t *testing.T) {
 	markOf := func(mark procedure.StepMark, waits ...string) sampleRule[procedure.StepMark] {
 		return ruleOf(t, func(s *sample) procedure.StepMark {
 			marked := mark
-			s.addTasksToMark(procedure.GraphStep{Stages: []string{"review"}, Waits: waits, Mark: &marked})
+			addTasksToMark(s.Loaded, procedure.GraphStep{Stages: []string{"review"}, Waits: waits, Mark: &marked})
 			marked.State, marked.From = "", ""
 			return marked
 		}, func(s *sample) { s.task.Holder.RoleName, s.other.Holder.RoleName = "办公室", "主任" })
@@ -69,7 +69,7 @@ func TestWhichConfirmersHaveAskedToDecideAgain(t *testing.T) {
 	answer := eventWithData(t, procedure.TaskAnswered, procedure.Tasked{Task: "decide"})
 	confirmers := []procedure.Confirmer{{Holder: casestest.StreetHead(), Review: "decide"}}
 	rule := ruleOf(t, func(s *sample) []string {
-		return s.listReconsidered(confirmers, []procedure.Event{answer})
+		return listReconsidered(s.Loaded, confirmers, []procedure.Event{answer})
 	}, func(s *sample) { s.other.Stage, s.other.Answer = procedure.ConfirmationStage, procedure.Reconsider })
 
 	rule.gives([]string{"decide"}, "one who reconsiders")

@@ -1,4 +1,4 @@
-package cases
+package flowchart
 
 import (
 	"context"
@@ -15,7 +15,7 @@ import (
 
 // CountOnGraph returns the graph of a procedure with the numbers of the open cases on its steps. It counts those that
 // the session sees.
-func (s *Service) CountOnGraph(ctx context.Context, p procedure.Procedure) (procedure.Graph, error) {
+func (s Service) CountOnGraph(ctx context.Context, p procedure.Procedure) (procedure.Graph, error) {
 	g := graph.ForPage(p.Graph)
 	standing, err := s.locateCases(ctx, p, g)
 	for i, step := range g.Steps {
@@ -28,7 +28,7 @@ func (s *Service) CountOnGraph(ctx context.Context, p procedure.Procedure) (proc
 
 // ListOnStep returns the numbers of the cases that CountOnGraph counts on a step, or with late of the overdue
 // ones. It is never nil.
-func (s *Service) ListOnStep(ctx context.Context, p procedure.Procedure, step string, late bool) ([]string, error) {
+func (s Service) ListOnStep(ctx context.Context, p procedure.Procedure, step string, late bool) ([]string, error) {
 	standing, err := s.locateCases(ctx, p, graph.Clone(p.Graph))
 	return standing[step].numbers(late), err
 }
@@ -48,7 +48,7 @@ func (on casesOnStep) numbers(onlyLate bool) []string {
 
 // locateCases returns the open cases of a procedure that the session sees, by the steps of g on which they stand. No
 // case stands on a mere offer.
-func (s *Service) locateCases(
+func (s Service) locateCases(
 	ctx context.Context, p procedure.Procedure, g *procedure.Graph,
 ) (map[string]casesOnStep, error) {
 	positions, err := s.Reader.Positions(ctx, access.From(ctx).Scope, p.Kind, s.Clock.Now())
@@ -78,7 +78,7 @@ func (s *Service) locateCases(
 
 // findSteps returns the steps of g that correspond to a case's position. If several steps match the position's
 // wait, it traces the case's events to find the open ones.
-func (s *Service) findSteps(
+func (s Service) findSteps(
 	ctx context.Context, p procedure.Procedure, g *procedure.Graph, at record.Position,
 ) ([]*procedure.GraphStep, error) {
 	steps := casepath.StepsAt(p, g, at.Stage, at.Wait)

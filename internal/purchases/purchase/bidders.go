@@ -263,7 +263,8 @@ func (ch *checker) checkNumberOfBidders(isUnexamined bool) {
 	case len(form.Bidders) == 0:
 		ch.Warn(rules.CodeSuppliers, "bidders",
 			"尚未登记供应商。已收到纸质文件的，请逐家登记；确无供应商递交的，提交后即发布终止公告")
-	case form.hasTooFewToOpen(ch.rule) && len(ch.Offered) > 0 && !ch.bids().areOffersWithheld(): // a count has opened them
+	case form.hasTooFewToOpen(ch.rule) && len(ch.Offered) > 0 && !ch.bids().areOffersWithheld():
+		// A count has opened them.
 		ch.Block("purchase.bidder_left_out", "bidders",
 			"投标文件已开启，请列出全部供应商；清点有误的也须列出，并在未通过原因中写明")
 	case form.hasTooFewToOpen(ch.rule):

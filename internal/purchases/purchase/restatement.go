@@ -153,7 +153,7 @@ func (ch *checker) deriveRestatement() map[string]any {
 			return c.Acceptance && c.Milestone == m.Name
 		}) {
 			lines = append(lines, f.correctionText(m, ch.State))
-			results = append(results, noticeformat.CorrectedResult{m.Name, correctedResult(m)})
+			results = append(results, noticeformat.CorrectedResult{Milestone: m.Name, Result: correctedResult(m)})
 		}
 	}
 

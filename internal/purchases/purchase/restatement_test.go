@@ -93,7 +93,11 @@ func TestCorrectionPublishesOnlyAcceptances(t *testing.T) {
 		Text:       "冲销验收",
 	})
 	require.Equal(t, []string{"更正内容：“全年”原来的验收结果撤销，重新验收后另行公布。"}, derived()["corrected"])
-	require.Equal(t, []noticeformat.CorrectedResult{{"全年", "“全年”原来的验收结果撤销，重新验收后另行公布。"}}, derived()["corrected_results"])
+	require.Equal(
+		t,
+		[]noticeformat.CorrectedResult{{Milestone: "全年", Result: "“全年”原来的验收结果撤销，重新验收后另行公布。"}},
+		derived()["corrected_results"],
+	)
 
 	recorded := []procedure.Event{{
 		Type: procedure.TaskAnswered,

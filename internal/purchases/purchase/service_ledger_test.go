@@ -234,7 +234,10 @@ func TestACorrectedAcceptanceQuotesItsLastCorrection(t *testing.T) {
 		post(NoticeAccepted).
 		on("2027-06-08").
 		typed(func(f *Form) {
-			f.CorrectedResults = []noticeformat.CorrectedResult{{m.Name, "撤销"}, {"下半年", "别的"}}
+			f.CorrectedResults = []noticeformat.CorrectedResult{
+				{Milestone: m.Name, Result: "撤销"},
+				{Milestone: "下半年", Result: "别的"},
+			}
 		}).
 		post(NoticeCorrected)
 	require.Equal(t,

@@ -156,7 +156,7 @@ func TestFormerNoticesHaveTheSameFacts(t *testing.T) {
 	corrected := purchases.BookedMilestone{Name: "上半年"}
 	f.Corrected = []string{f.correctionText(corrected, State{})}
 
-	f.CorrectedResults = []noticeformat.CorrectedResult{{corrected.Name, correctedResult(corrected)}}
+	f.CorrectedResults = []noticeformat.CorrectedResult{{Milestone: corrected.Name, Result: correctedResult(corrected)}}
 	attached := answeredWith(t, Contract.Name, nil)
 	attached.Files = []string{"contract.pdf"}
 	for what, want := range map[string]noticeformat.NoticeFacts{
@@ -176,7 +176,7 @@ func TestFormerNoticesHaveTheSameFacts(t *testing.T) {
 	present, former := recordedNotice(t, f, "result-1")
 	require.Equal(t, noticeformat.NoticeFacts{
 		Files:  true,
-		Winner: &noticeformat.NamedWinner{"丙", codeD, "丙", 912_000_00},
+		Winner: &noticeformat.NamedWinner{Name: "丙", Code: codeD, Supplier: "丙", Price: 912_000_00},
 	}, folded(t, present).Publications[0].Stated)
 	require.Equal(t, noticeformat.NoticeFacts{
 		Files:  true,

@@ -33,7 +33,7 @@ func checkEnclosures(page supplierPage, sent []rest.FormFile, earlier []ownLette
 	for i, f := range files {
 		sum := sha256.Sum256(sent[i].Content)
 		f.SHA256, f.Size = hex.EncodeToString(sum[:]), len(sent[i].Content)
-		all[i], size = tenders.Enclosure{f, sent[i].Content}, size+int64(f.Size)
+		all[i], size = tenders.Enclosure{File: f, Content: sent[i].Content}, size+int64(f.Size)
 	}
 
 	for _, l := range earlier {

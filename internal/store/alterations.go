@@ -2,6 +2,7 @@ package store
 
 import (
 	"context"
+	"slices"
 
 	"gorm.io/gorm"
 
@@ -44,4 +45,41 @@ func (r *Reader) CountAlteredCases(
 		counts[row.How] = row.N
 	}
 	return counts, db.Wrap(err, "count the altered cases")
+}
+
+// WarnedPaymentsOf returns the warned payments of some cases by their numbers, oldest first. It checks no scope.
+func (r *Reader) WarnedPaymentsOf(ctx context.Context, numbers []string) (map[string][]record.WarnedPayment, error) {
+	byCase := map[string][]record.WarnedPayment{}
+	for part := range slices.Chunk(numbers, 512) {
+		list, err := readWarnedPayments(r.db.Read(ctx).Where("case_number IN ?", part))
+		if err != nil {
+			return nil, err
+		}
+		for _, p := range list {
+			byCase[p.Case] = append(byCase[p.Case], p)
+		}
+	}
+	return byCase, nil
+}
+
+// WarnedPayments returns the warned payments of the period f.Altered, oldest first: those of the cases that s and f
+// select, and those of all contracts without a case. The caller decides who sees the latter.
+func (r *Reader) WarnedPayments(
+	ctx context.Context, s record.Scope, f record.CaseFilter,
+) ([]record.WarnedPayment, error) {
+	ofCase := db.Where("cases WHERE cases.number = warned_payments.case_number").
+		And(visibility.To(s, projection.CasesTable, "number")).And(concerningUnit(f.Area))
+	if f.Kind != "" {
+		ofCase = ofCase.And(db.Where("cases.kind = ?", string(f.Kind)))
+	}
+	c := projection.DaysMatching(f.Altered).
+		And(db.Either([]db.Condition{db.Where("case_number = ''"), db.Exists(ofCase)}))
+	return readWarnedPayments(r.db.Read(ctx).Where(c.SQL(), c.Args()...))
+}
+
+func readWarnedPayments(q *gorm.DB) ([]record.WarnedPayment, error) {
+	list, err := db.Bodies[record.WarnedPayment](q.Table(warnedPaymentsTable).Order("day, source"),
+		"the warned payments")
+	slices.SortStableFunc(list, func(a, b record.WarnedPayment) int { return a.At.Compare(b.At) })
+	return list, err
 }

@@ -326,6 +326,9 @@ func (l *itemList) addSuspensions(ctx context.Context) error {
 	return unread
 }
 
+// FaultKinds returns the kinds of incident that report a technical fault of a case.
+func FaultKinds() []ops.Kind { return []ops.Kind{ops.Code, ops.Retrying, ops.Disagree, ops.Unreadable} }
+
 // finish returns the items sorted by due time. It sets their Obstacle if a live incident reports a technical fault or a
 // vacant post, or if a pending correction holds their task.
 func (l *itemList) finish(ctx context.Context) ([]awaited.Item, error) {
@@ -341,7 +344,7 @@ func (l *itemList) finish(ctx context.Context) ([]awaited.Item, error) {
 		err = rows.Scan(&h.kind, &h.number, &h.task)
 		return h, err
 	}
-	kinds := append([]ops.Kind{ops.Unmanned, ops.Overdue, ops.Silent}, stuckKinds[record.FocusFault]...)
+	kinds := append([]ops.Kind{ops.Unmanned, ops.Overdue, ops.Silent}, FaultKinds()...)
 
 	rows, err := db.Gather(l.reader.db.Read(ctx), "the cases of incidents", scan,
 		`SELECT incidents.kind, held.case_number, held.task FROM incidents

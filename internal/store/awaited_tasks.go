@@ -141,7 +141,7 @@ func (e *expectations) stageOf(ctx context.Context, t record.Task) (*declaredSta
 
 // procedureOf returns a version of a procedure, or the zero value if it is unknown.
 func (e *expectations) procedureOf(ctx context.Context, kind procedure.Kind, version int) (procedure.Procedure, error) {
-	compiled := e.reader.published.compiled
+	compiled := e.reader.BuiltInProcedures()
 	for i := range compiled {
 		if compiled[i].Kind == kind {
 			return compiled[i], nil
@@ -213,7 +213,7 @@ func (e *expectations) mayBeLate(ctx context.Context, by time.Time) (db.Conditio
 	}
 
 	either := []db.Condition{db.Where("opened_at < ?", db.Micros(slices.MaxFunc(inTimeSince, time.Time.Compare)))}
-	for _, p := range e.reader.published.compiled { // a definition cannot declare NoLaterThan
+	for _, p := range e.reader.BuiltInProcedures() { // a definition cannot declare NoLaterThan
 		for _, stage := range p.Stages {
 			if stage.NoLaterThan != "" {
 				either = append(either, projection.MentionsStage(stage.Name))

@@ -128,41 +128,6 @@ func (r *Reader) readDesk(ctx context.Context, s record.Scope, number, ofTasks s
 	return desk, nil
 }
 
-// decodeCases decodes cases for display: it fills in the names of procedures and units, and leaves optional tasks out
-// of the summaries. A damaged case has only what its columns say.
-func (r *Reader) decodeCases(ctx context.Context, rows []projection.CaseRow) ([]record.Case, error) {
-	units := db.Map(rows, func(row projection.CaseRow) string { return row.Unit })
-	names, err := unittable.ByCode(r.db.Read(ctx), units)
-	if err != nil {
-		return nil, err
-	}
-
-	list, err := db.Convert(rows, func(row projection.CaseRow) (record.Case, error) {
-		c, err := r.decodeCase(row.Number, row.Body, names[row.Unit])
-		if !damage.Is(err) {
-			return c, err
-		}
-		damage.Note(ctx, err)
-		c = row.Remains()
-		c.KindName, c.UnitName = r.KindName(c.Kind), names[row.Unit].Name
-		return c, nil
-	})
-	if err != nil {
-		return nil, err
-	}
-	if err := r.markSuspects(ctx, list); err != nil {
-		return nil, err
-	}
-	if err := r.excludeOptionalTasks(ctx, list); err != nil {
-		return nil, err
-	}
-	if err := r.placeOpenCases(ctx, list); err != nil {
-		return nil, err
-	}
-
-	return list, r.renameNextHolders(ctx, list)
-}
-
 // decodeCase decodes a case and fills in the names of its procedure and unit, and of an end for which its
 // procedure has own words.
 func (r *Reader) decodeCase(number, body string, unit unittable.Row) (record.Case, error) {

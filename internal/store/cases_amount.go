@@ -7,7 +7,6 @@ import (
 	"gorm.io/gorm"
 
 	"gongzhi/internal/payments/money"
-	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 	"gongzhi/internal/store/db"
@@ -15,45 +14,6 @@ import (
 )
 
 // This file reads the amounts of cases, which are stored with the words of their forms: see money.FindCaseAmount.
-
-// CaseAmounts returns the amounts of those among some cases that have one, by number. It checks no visibility.
-func (r *Reader) CaseAmounts(ctx context.Context, numbers []string) (map[string]*money.CaseAmount, error) {
-	amounts := map[string]*money.CaseAmount{}
-	for part := range slices.Chunk(numbers, 5000) {
-		var rows []wordsRow
-		result := r.db.Read(ctx).Omit("words").Where("case_number IN ? AND fen IS NOT NULL", part).Find(&rows)
-		if err := db.ErrorOf(result, "read the amounts of cases"); err != nil {
-			return nil, err
-		}
-
-		for _, row := range rows {
-			amounts[row.CaseNumber] = &money.CaseAmount{Fen: *row.Fen, Title: row.AmountTitle, PartOf: row.PartOf}
-		}
-	}
-	return amounts, nil
-}
-
-// listPaidStages returns the stages in which an ended case of a designed procedure has recorded a payment, and nothing
-// for any other case.
-func (r *Reader) listPaidStages(tx *gorm.DB, p procedure.Procedure, c projection.CaseDoc) ([]string, error) {
-	if c.State.Open() || r.isBuiltIn(c.Kind) {
-		return nil, nil
-	}
-
-	type answered struct{ Stage, Answer string }
-	const query = `SELECT DISTINCT coalesce(?, '') AS stage, coalesce(?, '') AS answer FROM tasks
-		WHERE case_number = ? AND ? = ? AND ? IS NULL`
-	var answers []answered
-	result := tx.Raw(query, r.db.BodyMember("stage"), r.db.BodyMember("answer"),
-		c.Number, r.db.BodyMember("state"), string(record.TaskDone), r.db.BodyMember("added")).Scan(&answers)
-
-	stages := slicex.FilterMap(answers, func(a answered) (string, bool) {
-		stage, _ := p.Stage(a.Stage)
-		option, _ := stage.Option(procedure.Answer(a.Answer))
-		return a.Stage, option.IsPayment()
-	})
-	return stages, db.ErrorOf(result, "read the answers of a case")
-}
 
 // sumAmounts takes two queries of case numbers: the cases that include others, and all that match.
 const sumAmounts = `SELECT count(*), count(CASE WHEN is_part THEN 1 END),

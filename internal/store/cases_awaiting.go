@@ -21,7 +21,7 @@ func (r *Reader) CasesNumbered(ctx context.Context, numbers []string) (map[strin
 
 // OpenTasksOf returns the open tasks of some cases, in the order of their opening within each case.
 func (r *Reader) OpenTasksOf(ctx context.Context, numbers []string) (tasks []record.Task, _ error) {
-	for some := range slices.Chunk(numbers, numbersPerQuery) {
+	for some := range slices.Chunk(numbers, projection.NumbersPerQuery) {
 		found, err := db.Gather(r.db.Read(ctx), "the open tasks of cases", scanTaskWithFilingUnit,
 			selectFiledTasks+" WHERE case_number IN ? AND superseded = FALSE AND "+projection.StillOpen+
 				" ORDER BY case_number, opened_seq", db.Padded(some))
@@ -37,7 +37,7 @@ func (r *Reader) OpenTasksOf(ctx context.Context, numbers []string) (tasks []rec
 
 // TaskDeadlines returns the deadlines of some tasks' clocks.
 func (r *Reader) TaskDeadlines(ctx context.Context, tasks []record.Task) (deadlines []record.Deadline, _ error) {
-	for some := range slices.Chunk(tasks, numbersPerQuery) {
+	for some := range slices.Chunk(tasks, projection.NumbersPerQuery) {
 		numbers := db.Map(some, func(t record.Task) string { return t.Case })
 		clocks := db.Map(some, func(t record.Task) string { return t.Clock })
 

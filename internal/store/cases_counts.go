@@ -54,7 +54,12 @@ func (r *Reader) Counts(ctx context.Context, s record.Scope, today string) (reco
 
 // CountLateOfOthers counts the late cases that Tasks lists in BoxOverdue with TaskFilter.Others.
 func (r *Reader) CountLateOfOthers(ctx context.Context, s record.Scope, now time.Time) (int, error) {
-	q, err := r.limitToOverdue(ctx, r.db.Read(ctx).Model(&projection.TaskRow{}), s, record.TaskFilter{Others: true, Now: now})
+	q, err := r.limitToOverdue(
+		ctx,
+		r.db.Read(ctx).Model(&projection.TaskRow{}),
+		s,
+		record.TaskFilter{Others: true, Now: now},
+	)
 	if err != nil {
 		return 0, err
 	}
@@ -67,7 +72,7 @@ func (r *Reader) CountLateOfOthers(ctx context.Context, s record.Scope, now time
 // CountOptionalTasks returns how many of the tasks on a scope's list (待办) may be left unanswered.
 func (r *Reader) CountOptionalTasks(ctx context.Context, s record.Scope) (int, error) {
 	var stages []string
-	for _, p := range r.published.compiled { // a definition has no optional stage
+	for _, p := range r.BuiltInProcedures() { // a definition has no optional stage
 		for _, stage := range p.Stages {
 			if stage.MayBeOptional() {
 				stages = append(stages, stage.Name)

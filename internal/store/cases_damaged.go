@@ -19,31 +19,6 @@ import (
 // This file decodes the bodies of projections, so that a damaged row names its case and hides no other row of a list.
 // It also checks whether a case can be read, and keeps the suspects: see package damage.
 
-// decodeListedTasks decodes the tasks of a list. A damaged one has only what its columns say.
-func (r *Reader) decodeListedTasks(ctx context.Context, rows []projection.TaskRow) []record.Task {
-	list := make([]record.Task, 0, len(rows))
-	for _, row := range rows {
-		task, err := r.decodeTaskRow(row)
-		if err != nil {
-			damage.Note(ctx, err)
-			holder := procedure.Holder{Unit: row.HolderUnit, Role: procedure.Role(row.HolderRole), User: row.HolderUser}
-			task = record.Task{
-				ID:         row.ID,
-				Case:       row.CaseNumber,
-				CaseTitle:  row.CaseNumber,
-				Title:      damage.Title,
-				State:      record.TaskState(row.State),
-				Holder:     holder,
-				Day:        row.Day,
-				OpenedAt:   db.Moment(row.OpenedAt),
-				Unreadable: true,
-			}
-		}
-		list = append(list, task)
-	}
-	return list
-}
-
 // CheckCase reads a case's filing, events and derived rows, and returns a *damage.Error if one of them cannot be read.
 // Lasting damage comes first. It returns nil for a case that has no row.
 func (r *Reader) CheckCase(ctx context.Context, number string) error {

@@ -19,7 +19,7 @@ import (
 // stuckKinds maps each reason why a case is stuck to the kinds of incident that indicate it.
 var stuckKinds = map[record.Focus][]ops.Kind{
 	record.FocusUnmanned:    {ops.Unmanned},
-	record.FocusFault:       {ops.Code, ops.Retrying, ops.Disagree, ops.Unreadable},
+	record.FocusFault:       FaultKinds(),
 	record.FocusChildFailed: {ops.ChildFailed},
 	record.FocusClock:       {ops.Clock},
 	record.FocusLost:        {ops.Lost},

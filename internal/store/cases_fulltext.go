@@ -13,6 +13,7 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/projection"
 )
 
 // The full-text index (FTS5 in SQLite, GIN in PostgreSQL) narrows a search down to few closed cases. Chinese has no
@@ -87,7 +88,7 @@ func (r *Reader) fullTextCandidates(words ...string) db.Condition {
 		closed = db.Where("SELECT case_number FROM fts_cases WHERE terms @@ CAST(? AS tsquery)",
 			strings.Join(queryTerms(words, ":*"), " & ")+" | "+anyText)
 	}
-	return db.UnionAll(casesWhere(db.Where("open = TRUE")), closed)
+	return db.UnionAll(projection.CasesWhere(db.Where("open = TRUE")), closed)
 }
 
 // searchCandidates returns queries for sets of cases, each of which contains all that searchCases finds for words. Unit
@@ -106,7 +107,7 @@ func (r *Reader) searchCandidates(tx *gorm.DB, words []string) (sets []db.Condit
 		}
 		sets = append(sets, db.UnionAll(
 			r.fullTextCandidates(word),
-			casesWhere(db.Where("unit IN (?)", unitsNamed(tx, word))),
+			projection.CasesWhere(db.Where("unit IN (?)", unitsNamed(tx, word))),
 			db.Where("SELECT case_number FROM case_form_units WHERE unit IN (?)", unitsNamed(tx, word)),
 		))
 	}

@@ -1,7 +1,6 @@
 package store
 
 import (
-	"context"
 	"slices"
 
 	"gorm.io/gorm"
@@ -9,8 +8,6 @@ import (
 	"gongzhi/internal/notify"
 	"gongzhi/internal/platform/each"
 	"gongzhi/internal/procedure"
-	"gongzhi/internal/record"
-	"gongzhi/internal/slicex"
 	"gongzhi/internal/store/db"
 	"gongzhi/internal/store/projection"
 )
@@ -20,16 +17,6 @@ import (
 
 func (r *Reader) isBuiltIn(kind procedure.Kind) bool {
 	return slices.ContainsFunc(r.published.compiled, func(p procedure.Procedure) bool { return p.Kind == kind })
-}
-
-// fillGists sets Task.Gist.
-func (r *Reader) fillGists(ctx context.Context, tasks []record.Task) error {
-	kinds := slicex.Index(tasks, func(t record.Task) (string, procedure.Kind) { return t.Case, t.Kind })
-	gists, err := r.readGists(r.db.Read(ctx), kinds)
-	for i := range tasks {
-		tasks[i].Gist = gists[tasks[i].Case]
-	}
-	return err
 }
 
 // readGists returns the gists of some cases by their numbers. kinds has the procedure of each case; a
@@ -45,7 +32,10 @@ func (r *Reader) readGists(tx *gorm.DB, kinds map[string]procedure.Kind) (map[st
 	if len(numbers) == 0 {
 		return nil, nil
 	}
-	list, err := projection.ListOfCases[projection.CaseDoc](projection.WithBodies(db.Fresh(tx).Table(projection.CasesTable).Where("number IN ?", numbers)), "cases")
+	list, err := projection.ListOfCases[projection.CaseDoc](
+		projection.WithBodies(db.Fresh(tx).Table(projection.CasesTable).Where("number IN ?", numbers)),
+		"cases",
+	)
 	if err := each.IgnoreBadItems(err); err != nil { // a damaged case has no gist
 		return nil, err
 	}

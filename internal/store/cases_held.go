@@ -135,7 +135,7 @@ var idleWaits = []string{
 // case has the alias filed. In a district's own procedure, every wait but a display is idle.
 func (r *Reader) isNotIdle() db.Condition {
 	idle := db.Map(idleWaits, mentionsWait)
-	if defined := slices.Sorted(maps.Keys(r.published.last.Load().versions)); len(defined) > 0 {
+	if defined := slices.Sorted(maps.Keys(r.PublishedVersions())); len(defined) > 0 {
 		isDisplay := mentionsWait(flow.DisplayClock("*", flow.Values{}))
 		idle = append(idle, db.Where("(filed.kind IN ? AND NOT ?)", defined, asExpr(isDisplay)))
 	}

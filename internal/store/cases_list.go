@@ -7,7 +7,7 @@ import (
 	"math"
 	"slices"
 	"strings"
-	"unicode/utf8"
+	"time"
 
 	"gorm.io/gorm"
 	"gorm.io/gorm/clause"
@@ -184,7 +184,7 @@ func intersectSmall(tx *gorm.DB, sets []db.Condition, most int) (_ db.Condition,
 // each indexed filter.
 func (r *Reader) candidateSets(tx *gorm.DB, s record.Scope, f record.CaseFilter) ([]db.Condition, error) {
 	var sets []db.Condition
-	add := func(c db.Condition) { sets = append(sets, casesWhere(c)) }
+	add := func(c db.Condition) { sets = append(sets, projection.CasesWhere(c)) }
 	if (f.Open != nil && *f.Open) || (f.Focus != "" && f.Focus != record.FocusEnded) {
 		add(db.Where("open = TRUE"))
 	}
@@ -237,17 +237,12 @@ func (r *Reader) candidateSets(tx *gorm.DB, s record.Scope, f record.CaseFilter)
 	return append(sets, found...), err
 }
 
-// casesWhere returns a query for the numbers of the cases that meet a condition, in the column case_number.
-func casesWhere(c db.Condition) db.Condition {
-	return db.Where("SELECT number AS case_number FROM cases WHERE "+c.SQL(), c.Args()...)
-}
-
 // casesOfKinds returns a query for the numbers of the cases of kinds that are open or meet closed, a condition
 // for closed cases.
 func (r *Reader) casesOfKinds(kinds []procedure.Kind, closed db.Condition) db.Condition {
 	of := db.Where("kind IN ?", kinds)
 	closed = of.And(closed)
-	return db.UnionAll(casesWhere(of.And(db.Where("open = TRUE"))),
+	return db.UnionAll(projection.CasesWhere(of.And(db.Where("open = TRUE"))),
 		db.Where("SELECT number AS case_number FROM "+r.closedCasesTable()+" WHERE "+closed.SQL(), closed.Args()...))
 }
 
@@ -309,11 +304,19 @@ func (r *Reader) filterCases(q *gorm.DB, s record.Scope, f record.CaseFilter) *g
 	return searchCases(q, f.Text)
 }
 
-// unitsNamed returns a subquery for the codes of the units whose present or former names contain a text.
-func unitsNamed(q *gorm.DB, text string) *gorm.DB {
-	names := "lower(name)"
-	if !strings.ContainsFunc(text, func(c rune) bool { return c < utf8.RuneSelf }) { // the rest of the JSON is ASCII
-		names = "name || ' ' || former"
+// RecentCases returns the cases of some kinds that are open or have changed since a moment, the one that has changed
+// last first. units are those that have filed them; nil means all. Damaged cases are named as bad items.
+func (r *Reader) RecentCases(
+	ctx context.Context, kinds []procedure.Kind, units []string, since time.Time,
+) ([]record.Case, error) {
+	if len(kinds) == 0 {
+		return nil, nil
 	}
-	return Containing(db.Fresh(q).Table("units").Select("code"), names, text)
+	recent := r.casesOfKinds(kinds, db.Where("open = FALSE AND changed_at >= ?", db.Micros(since)))
+	q := r.db.JoinByLookup(r.db.Read(ctx), recent, "case_number", projection.CasesTable, "number")
+	if units != nil {
+		q = q.Where("unit IN ?", units)
+	}
+	q = q.Select("number AS case_number, body")
+	return projection.ListOfCases[record.Case](q.Order("changed_at DESC, number"), "the recent cases")
 }

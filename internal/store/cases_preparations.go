@@ -3,6 +3,7 @@ package store
 import (
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	"gorm.io/gorm"
@@ -134,4 +135,15 @@ func aboutSheet(m notify.Message, p record.Preparation, lastSigned int64) notify
 	m.Subject = p.Sheet.Title
 	m.Except = []string{p.By}
 	return m
+}
+
+// WaitingPreparations returns the preparations of some units that wait for their signers. nil means all units.
+func (r *Reader) WaitingPreparations(ctx context.Context, units []string) ([]record.Preparation, error) {
+	q := r.db.Read(ctx).Where("state = 'waiting'").Order("id")
+	if units != nil {
+		q = q.Where("unit || '' IN ?", units) // the index of units would lead through all that were ever submitted
+	}
+	list, err := db.List(q, "the waiting preparations", r.vault.decryptPreparation)
+	isLost := func(p record.Preparation) bool { return p.State == "" }
+	return slices.DeleteFunc(list, isLost), err
 }

@@ -1,10 +1,6 @@
 package store
 
 import (
-	"context"
-	"fmt"
-	"maps"
-	"slices"
 	"strings"
 
 	"gongzhi/internal/procedure"
@@ -51,74 +47,4 @@ func renameNextHolder(c *record.Case, h procedure.Holder, name string) {
 	if rest, is := strings.CutPrefix(c.NextWho, h.Title()); is && (rest == "" || rest == projection.LateOnArrival) {
 		c.NextWho = withUnitName(h, name).Title() + rest
 	}
-}
-
-// showPresentHolderNames sets Holder.UnitName of the unfinished tasks to the unit's present name. It writes
-// nothing to the database.
-func (r *Reader) showPresentHolderNames(ctx context.Context, tasks []record.Task) error {
-	open := map[string]*record.Task{}
-	for i, t := range tasks {
-		if t.Unfinished() {
-			open[t.ID] = &tasks[i]
-		}
-	}
-
-	if len(open) == 0 {
-		return nil
-	}
-	var rows []struct{ ID, Name string }
-
-	err := r.db.Read(ctx).Table(projection.TasksTable).
-		Select("id, "+holderName+" AS name").
-		Where("id IN ?", slices.Collect(maps.Keys(open))).
-		Scan(&rows).Error
-	if err != nil {
-		return fmt.Errorf("read the names of the holders: %w", err)
-	}
-
-	for _, row := range rows {
-		open[row.ID].Holder = withUnitName(open[row.ID].Holder, row.Name)
-	}
-	return nil
-}
-
-// renameNextHolders updates each case's NextWho (who acts next) to the unit's present name. It writes
-// nothing to the database.
-func (r *Reader) renameNextHolders(ctx context.Context, cases []record.Case) error {
-	var numbers []string
-	waiting := map[string]*record.Case{}
-	for i, c := range cases {
-		if c.NextWho != "" {
-			numbers = append(numbers, c.Number)
-			waiting[c.Number] = &cases[i]
-		}
-	}
-
-	if len(numbers) == 0 {
-		return nil
-	}
-
-	var changed []string
-	if err := r.db.Read(ctx).Model(&unittable.Row{}).
-		Where("former <> ''").
-		Pluck("code", &changed).Error; err != nil || len(changed) == 0 {
-		return err
-	}
-
-	var rows []struct{ CaseNumber, Holder, Name string }
-	err := r.db.Read(ctx).Table(projection.TasksTable).
-		Select("case_number, ? AS holder, "+holderName+" AS name", r.db.BodyMember("holder")).
-		Where("case_number IN ? AND "+projection.StillOpen+" AND "+holderName+" <> ''", numbers).
-		Scan(&rows).Error
-	if err != nil {
-		return fmt.Errorf("read the renamed holders: %w", err)
-	}
-
-	for _, row := range rows {
-		if h, err := db.Decode[procedure.Holder](row.Holder); err == nil { // a damaged task has no holder
-			renameNextHolder(waiting[row.CaseNumber], h, row.Name)
-		}
-	}
-
-	return nil
 }

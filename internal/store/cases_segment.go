@@ -32,12 +32,12 @@ func (r *Reader) segmentExpr(kinds ...procedure.Kind) clause.Expr {
 		}
 	}
 
-	for _, p := range r.published.compiled {
+	for _, p := range r.BuiltInProcedures() {
 		add(p, db.Where("cases.kind = ?", string(p.Kind)))
 	}
-	published := r.published.last.Load()
-	for _, newest := range published.catalogue {
-		for i, v := range published.versions[newest.Kind] {
+	catalog, versions := r.Catalog(), r.PublishedVersions()
+	for _, newest := range catalog {
+		for i, v := range versions[newest.Kind] {
 			add(v.Procedure, db.Where("cases.kind = ? AND CAST(? AS TEXT) = ?",
 				string(newest.Kind), r.db.BodyMember("version"), strconv.Itoa(i+1)))
 		}

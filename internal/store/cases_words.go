@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"gorm.io/gorm"
 
@@ -251,4 +252,52 @@ func (r *Reader) definitionOf(tx *gorm.DB, c projection.CaseDoc) (*flow.Publishe
 		return nil, err
 	}
 	return flow.Publish([]byte(rows[0].Body), c.District, c.Kind, c.Version)
+}
+
+// CaseAmounts returns the amounts of those among some cases that have one, by number. It checks no visibility.
+func (r *Reader) CaseAmounts(ctx context.Context, numbers []string) (map[string]*money.CaseAmount, error) {
+	amounts := map[string]*money.CaseAmount{}
+	for part := range slices.Chunk(numbers, 5000) {
+		var rows []wordsRow
+		result := r.db.Read(ctx).Omit("words").Where("case_number IN ? AND fen IS NOT NULL", part).Find(&rows)
+		if err := db.ErrorOf(result, "read the amounts of cases"); err != nil {
+			return nil, err
+		}
+
+		for _, row := range rows {
+			amounts[row.CaseNumber] = &money.CaseAmount{Fen: *row.Fen, Title: row.AmountTitle, PartOf: row.PartOf}
+		}
+	}
+	return amounts, nil
+}
+
+// listPaidStages returns the stages in which an ended case of a designed procedure has recorded a payment, and nothing
+// for any other case.
+func (r *Reader) listPaidStages(tx *gorm.DB, p procedure.Procedure, c projection.CaseDoc) ([]string, error) {
+	if c.State.Open() || r.isBuiltIn(c.Kind) {
+		return nil, nil
+	}
+
+	type answered struct{ Stage, Answer string }
+	const query = `SELECT DISTINCT coalesce(?, '') AS stage, coalesce(?, '') AS answer FROM tasks
+		WHERE case_number = ? AND ? = ? AND ? IS NULL`
+	var answers []answered
+	result := tx.Raw(query, r.db.BodyMember("stage"), r.db.BodyMember("answer"),
+		c.Number, r.db.BodyMember("state"), string(record.TaskDone), r.db.BodyMember("added")).Scan(&answers)
+
+	stages := slicex.FilterMap(answers, func(a answered) (string, bool) {
+		stage, _ := p.Stage(a.Stage)
+		option, _ := stage.Option(procedure.Answer(a.Answer))
+		return a.Stage, option.IsPayment()
+	})
+	return stages, db.ErrorOf(result, "read the answers of a case")
+}
+
+// unitsNamed returns a subquery for the codes of the units whose present or former names contain a text.
+func unitsNamed(q *gorm.DB, text string) *gorm.DB {
+	names := "lower(name)"
+	if !strings.ContainsFunc(text, func(c rune) bool { return c < utf8.RuneSelf }) { // the rest of the JSON is ASCII
+		names = "name || ' ' || former"
+	}
+	return Containing(db.Fresh(q).Table("units").Select("code"), names, text)
 }

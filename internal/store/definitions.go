@@ -2,6 +2,7 @@ package store
 
 import (
 	"context"
+	"database/sql"
 	"fmt"
 
 	"gorm.io/gorm"
@@ -154,4 +155,20 @@ func (s *Store) SaveDefinition(
 	}
 
 	return each.IgnoreBadItems(s.ReloadPublished(ctx))
+}
+
+// ProposedDefinitions returns the drafts that wait for their review. Each was proposed at its proposer's last
+// audit entry about it.
+func (r *Reader) ProposedDefinitions(ctx context.Context) ([]record.ProposedDefinition, error) {
+	scan := func(rows *sql.Rows) (p record.ProposedDefinition, err error) {
+		var at int64
+		err = rows.Scan(&p.Kind, &p.District, &p.Revision, &p.Proposer, &p.Name, &at)
+		p.At = db.Moment(at)
+		return p, err
+	}
+	return db.Gather(r.db.Read(ctx), "the proposed definitions", scan,
+		`SELECT d.kind, d.district, d.revision, d.proposer,
+		coalesce(deeds.name, d.kind), coalesce(deeds.at, 0) FROM definitions AS d
+		LEFT JOIN deeds ON deeds.seq = (SELECT max(own.seq) FROM deeds AS own WHERE own.thing = d.kind AND own.by_user = d.proposer)
+		WHERE d.proposer <> '' ORDER BY d.kind`)
 }

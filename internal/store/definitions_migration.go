@@ -105,3 +105,13 @@ func (s *Store) ExtendPrivateFields(ctx context.Context, c record.Case, version 
 		return tx.Model(row).Update("fields", all).Error
 	})
 }
+
+// UnfinishedMigrations returns the orders to migrate cases that wait for their review, have not been carried out to
+// their end, or have left arrears or deferred cases.
+func (r *Reader) UnfinishedMigrations(ctx context.Context) ([]record.Migration, error) {
+	states := []record.MigrationState{record.MigrationProposed, record.MigrationRunning}
+	q := r.db.Read(ctx).Model(&definitionMigrationRow{}).
+		Where("? IN ? OR ? IS NOT NULL OR ? IS NOT NULL",
+			r.db.BodyMember("state"), states, r.db.BodyMember("arrears"), r.db.BodyMember("retries"))
+	return db.Bodies[record.Migration](q.Order("kind"), "the unfinished migrations")
+}

@@ -38,6 +38,14 @@ func newPublishedCache(compiled []procedure.Procedure) *publishedCache {
 // district has published.
 func (r *Reader) Catalog() []procedure.Procedure { return r.published.last.Load().catalogue }
 
+// BuiltInProcedures returns the procedures that are written in Go. The caller must not change them.
+func (r *Reader) BuiltInProcedures() []procedure.Procedure { return r.published.compiled }
+
+// PublishedVersions returns the cached versions of each definition, oldest first. The caller must not change them.
+func (r *Reader) PublishedVersions() map[procedure.Kind][]*flow.Published {
+	return r.published.last.Load().versions
+}
+
 // ReloadPublished reloads the definitions that any process has published or retired since the last call. Its
 // error names those with a version that cannot be read, which keep the versions before it.
 func (r *Reader) ReloadPublished(ctx context.Context) error {

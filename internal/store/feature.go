@@ -1,9 +1,7 @@
 package store
 
 import (
-	"context"
 	"errors"
-	"fmt"
 	"slices"
 	"time"
 
@@ -12,7 +10,6 @@ import (
 
 	"gongzhi/internal/platform/each"
 	"gongzhi/internal/record"
-	"gongzhi/internal/slicex"
 	"gongzhi/internal/store/db"
 	"gongzhi/internal/store/projection"
 	"gongzhi/internal/store/rolls"
@@ -53,27 +50,6 @@ func FilterCases(q *gorm.DB, s record.Scope, table, unit, text string) *gorm.DB 
 	return q
 }
 
-// numbersPerQuery keeps a list of case numbers within what a database takes as parameters.
-const numbersPerQuery = 512
-
-// CasesByNumber reads cases without checking a scope.
-func (r *Reader) CasesByNumber(ctx context.Context, numbers []string) (map[string]record.Case, error) {
-	if len(numbers) == 0 {
-		return nil, nil
-	}
-	var rows []projection.CaseRow
-	for part := range slices.Chunk(numbers, numbersPerQuery) {
-		var found []projection.CaseRow
-		if err := r.db.Read(ctx).Where("number IN ?", part).Find(&found).Error; err != nil {
-			return nil, fmt.Errorf("read cases by number: %w", err)
-		}
-		rows = append(rows, found...)
-	}
-
-	list, err := r.decodeCases(ctx, rows)
-	return slicex.Index(list, func(c record.Case) (string, record.Case) { return c.Number, c }), err
-}
-
 // Vault returns the vault that encrypts single values. It is nil before Unlock.
 func (r *Reader) Vault() *Vault { return r.vault }
 
@@ -88,7 +64,7 @@ func VisibleCases(s record.Scope, table, column string) clause.Expr {
 func ReadCases(tx *gorm.DB, numbers []string) (map[string]record.Case, error) {
 	all := make(map[string]record.Case, len(numbers))
 	var unread error
-	for part := range slices.Chunk(numbers, numbersPerQuery) {
+	for part := range slices.Chunk(numbers, projection.NumbersPerQuery) {
 		cases, err := db.Gather(db.Fresh(tx), "cases", projection.ScanOfCase[record.Case],
 			"SELECT number, body FROM cases WHERE number IN ?", db.Padded(part))
 		if each.IgnoreBadItems(err) != nil {

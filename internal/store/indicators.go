@@ -107,7 +107,9 @@ func (r *Reader) workedOnBy(s record.Scope, unit string) db.Condition {
 		inOverseenSubtree(s, "cases.unit", unit),
 		db.Where(
 			"EXISTS (SELECT 1 FROM spells w WHERE w.case_number = cases.number AND w.what = 'task' AND w.closed <> ? AND "+
-				worked.SQL()+" AND NOT EXISTS (SELECT 1 FROM tasks m WHERE m.id = w.id AND "+r.db.AsJSON("m.body")+
+				worked.SQL()+" AND NOT EXISTS (SELECT 1 FROM tasks m WHERE m.id = w.id AND "+r.db.AsJSON(
+				"m.body",
+			)+
 				" ->> 'misrouted' IS NOT NULL))",
 			append([]any{db.Never}, worked.Args()...)...,
 		),
@@ -129,7 +131,7 @@ func (r *Reader) IndicatorTally(
 	}
 
 	err = r.db.ReadWithCustomPlan(ctx, func(tx *gorm.DB) error {
-		return fromSubquery(tx, c).Select("count(*) AS whole, count(CASE WHEN counts = 1 THEN 1 END) AS part").
+		return db.FromSubquery(tx, c).Select("count(*) AS whole, count(CASE WHEN counts = 1 THEN 1 END) AS part").
 			Scan(&t).Error
 	})
 	return t, db.Wrap(err, "count an indicator")
@@ -160,12 +162,19 @@ func (r *Reader) IsSourceInUse(ctx context.Context, src indicators.Source, q ind
 	until := db.Micros(q.Period.Last().End())
 	filed := db.Where("kind = ? AND district = ? AND started_at < ?", string(src.Kind), q.District, until)
 	isUsed := db.Either([]db.Condition{
-		db.Exists(db.Where(projection.CasesTable + r.db.IndexedBy("cases_open_kind") + " WHERE open = TRUE").And(filed)),
+		db.Exists(
+			db.Where(projection.CasesTable + r.db.IndexedBy("cases_open_kind") + " WHERE open = TRUE").And(filed),
+		),
 		db.Exists(db.Where(r.closedCasesTable() + " WHERE open = FALSE").And(filed)),
 	})
 	if src.Way.OfRegister() {
 		isUsed = db.Exists(
-			db.Where("register_entries WHERE district = ? AND register = ? AND at < ?", q.District, src.Register, until),
+			db.Where(
+				"register_entries WHERE district = ? AND register = ? AND at < ?",
+				q.District,
+				src.Register,
+				until,
+			),
 		)
 	}
 
@@ -187,7 +196,7 @@ func (r *Reader) IndicatorItems(
 
 	order := db.Descending("indicator", "at", "id")
 	err = r.db.ReadWithCustomPlan(ctx, func(tx *gorm.DB) error {
-		chosen := fromSubquery(tx, c)
+		chosen := db.FromSubquery(tx, c)
 		if l.Counts != nil {
 			chosen = chosen.Where("(counts = 1) = ?", *l.Counts)
 		}
@@ -244,7 +253,9 @@ func (r *Reader) describeIndicatorRows(
 		}
 		return items, err
 	case way == indicators.Cases:
-		cases, err := readCaseMap(db.Fresh(tx).Table(projection.CasesTable).Where("number IN ?", db.Padded(ids)))
+		cases, err := projection.ReadCaseMap(
+			db.Fresh(tx).Table(projection.CasesTable).Where("number IN ?", db.Padded(ids)),
+		)
 		for i, id := range ids {
 			c := withFormerEndCause(cases[id])
 			items[i].Title = cmp.Or(c.Title, damage.Title)

@@ -69,3 +69,19 @@ func (s *Store) SaveIndicatorSheet(
 		})
 	})
 }
+
+// JoinIndicators copies the joining street's indicators to the district, unless the district has set its own.
+func JoinIndicators(o *Reorganiser) error {
+	var rows []indicatorSheetRow
+	if err := o.TX.Where("district = ?", o.Unit).Find(&rows).Error; err != nil || len(rows) == 0 {
+		return err
+	}
+	rows[0].District = o.To
+	result := db.Once(o.TX, "district").Create(&rows[0])
+	if result.RowsAffected > 0 {
+		o.AddEffect("区里还没有设定指标，沿用街道的。")
+	} else {
+		o.AddEffect("以后用区里的指标。")
+	}
+	return result.Error
+}

@@ -65,6 +65,9 @@ func (r *personalRegistry) withPart(part personal.Part) []Personal {
 	return slices.DeleteFunc(r.hooks(), func(p Personal) bool { return p.Erase[part] == nil })
 }
 
+// RollsWith returns a query for the names of all rolls that have a part of personal data.
+func (r *Reader) RollsWith(part personal.Part) clause.Expr { return rollsOf(r.personal.withPart(part)) }
+
 // rollsOf returns a query for the names of all rolls of the given features.
 func rollsOf(hooks []Personal) clause.Expr {
 	all := gorm.Expr("SELECT number FROM cases WHERE 1 = 0")
@@ -82,9 +85,9 @@ func (r *personalRegistry) encryptLegacyRoll(tx *gorm.DB, roll string) (err erro
 	return err
 }
 
-// erase calls every feature's hook that deletes one part of a case's roll.
-func (r *personalRegistry) erase(tx *gorm.DB, number string, part personal.Part) (err error) {
-	for _, p := range r.withPart(part) {
+// ErasePersonal calls every feature's hook that deletes one part of a case's roll.
+func (s *Store) ErasePersonal(tx *gorm.DB, number string, part personal.Part) (err error) {
+	for _, p := range s.personal.withPart(part) {
 		err = errors.Join(err, p.Erase[part](tx, number))
 	}
 	return err

@@ -7,6 +7,8 @@ import (
 	"gongzhi/internal/cases/closedcase"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
+	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/projection"
 )
 
 // This file applies commands (users' stored requests), such as corrections, to cases that have ended. Such a case has
@@ -72,4 +74,29 @@ func (r *Reader) readClosedCase(ctx context.Context, number string) (closedcase.
 	}
 	last, err := r.LastEvent(ctx, number)
 	return closedcase.State{Desk: desk, FormVersion: len(doc.Amended) + 1, LastEventAt: last.At}, err
+}
+
+// ChildrenEndingWith returns the numbers of a case's children, open or closed, that are marked to end if their
+// parent ends early.
+func (r *Reader) ChildrenEndingWith(ctx context.Context, number string) ([]string, error) {
+	of, err := r.readCaseDoc(ctx, number)
+	var numbers []string
+	for _, o := range of.Children {
+		if o.Ends {
+			numbers = append(numbers, o.Number)
+		}
+	}
+	return numbers, err
+}
+
+// readCaseDoc returns the projection of a case, or the zero value if it has none.
+func (r *Reader) readCaseDoc(ctx context.Context, number string) (projection.CaseDoc, error) {
+	docs, err := db.Bodies[projection.CaseDoc](
+		r.db.Read(ctx).Table(projection.CasesTable).Where("number = ?", number),
+		"the case",
+	)
+	if err != nil || len(docs) == 0 {
+		return projection.CaseDoc{}, err
+	}
+	return docs[0], nil
 }

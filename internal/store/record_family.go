@@ -77,31 +77,9 @@ func (r *Reader) Family(ctx context.Context, s record.Scope, number string) (*re
 // and refused ones.
 func (r *Reader) readReapplications(ctx context.Context, number string) ([]projection.ChildCase, error) {
 	numbers, err := db.Column[string](
-		r.db.Read(ctx).Model(&filingRow{}).Where("reapplies = ?", number).Order("case_number"),
+		r.db.Read(ctx).Table("filings").Where("reapplies = ?", number).Order("case_number"),
 		"case_number",
 		"the later cases",
 	)
 	return db.Map(numbers, func(n string) projection.ChildCase { return projection.ChildCase{Number: n} }), err
-}
-
-// ChildrenEndingWith returns the numbers of a case's children, open or closed, that are marked to end if their
-// parent ends early.
-func (r *Reader) ChildrenEndingWith(ctx context.Context, number string) ([]string, error) {
-	of, err := r.readCaseDoc(ctx, number)
-	var numbers []string
-	for _, o := range of.Children {
-		if o.Ends {
-			numbers = append(numbers, o.Number)
-		}
-	}
-	return numbers, err
-}
-
-// readCaseDoc returns the projection of a case, or the zero value if it has none.
-func (r *Reader) readCaseDoc(ctx context.Context, number string) (projection.CaseDoc, error) {
-	docs, err := db.Bodies[projection.CaseDoc](r.db.Read(ctx).Table(projection.CasesTable).Where("number = ?", number), "the case")
-	if err != nil || len(docs) == 0 {
-		return projection.CaseDoc{}, err
-	}
-	return docs[0], nil
 }

@@ -4,13 +4,10 @@ import (
 	"context"
 	"database/sql"
 	"fmt"
-	"regexp"
-	"strconv"
 	"time"
 
 	"gorm.io/gorm"
 
-	"gongzhi/internal/procedure"
 	"gongzhi/internal/store/db"
 )
 
@@ -45,43 +42,6 @@ func (s *Store) SetCounter(ctx context.Context, district, prefix string, year in
 		return db.RequireChange(result, "set the counter",
 			db.Conflict(CodeCounter, "编号不得回退：%s-%s-%d 已编至 %d 之后", district, prefix, year, n))
 	})
-}
-
-var numberParts = regexp.MustCompile(`^(.+)-([^-]+)-(\d{4})-(\d{3,18})$`)
-
-// caseSeries is the case numbers that one counter gives out.
-type caseSeries struct {
-	district, prefix string
-	year             int
-}
-
-func (s caseSeries) number(serial int64) string {
-	return caseNumber(s.district, s.prefix, s.year, serial)
-}
-
-// parseCaseNumber splits a case number. It returns zero values for a text that is not a number as the
-// store allocates them.
-func parseCaseNumber(number string) (_ caseSeries, serial int64, ok bool) {
-	part := numberParts.FindStringSubmatch(number)
-	if part == nil {
-		return caseSeries{}, 0, false
-	}
-	year, _ := strconv.Atoi(part[3])
-	serial, _ = strconv.ParseInt(part[4], 10, 64)
-	return caseSeries{district: part[1], prefix: part[2], year: year}, serial, true
-}
-
-// SkipCaseNumber raises the counter to a case number that a restore has lost, so that it is not reused. It ignores a
-// malformed number.
-func (s *Store) SkipCaseNumber(ctx context.Context, number string) error {
-	series, serial, ok := parseCaseNumber(number)
-	if !ok {
-		return nil
-	}
-	if err := s.SetCounter(ctx, series.district, series.prefix, series.year, serial); procedure.AsError(err) == nil {
-		return err
-	}
-	return nil // the counter is further
 }
 
 // LastStart returns when the newest case began, or the Unix epoch if there is no case.

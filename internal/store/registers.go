@@ -49,11 +49,6 @@ func (r *Reader) registerRowsBefore(
 		)...), nil
 }
 
-// fromSubquery starts a query on the result of c, to be filtered and paged.
-func fromSubquery(tx *gorm.DB, c db.Condition) *gorm.DB {
-	return tx.Table("(?) AS found", gorm.Expr(c.SQL(), c.Args()...))
-}
-
 // Registers returns the registers in which a district has entries that reader may read, oldest first, with columns,
 // states and row count.
 func (r *Reader) Registers(
@@ -141,7 +136,7 @@ func (r *Reader) filterRegisterRows(tx *gorm.DB, f record.RegisterFilter) (*gorm
 		return nil, err
 	}
 
-	q := fromSubquery(tx, rows)
+	q := db.FromSubquery(tx, rows)
 	if f.State != "" {
 		q = q.Where("state = ?", f.State)
 	}
@@ -201,7 +196,12 @@ func (r *Reader) RegisterRows(
 	if err := q.Select("row_id, at").Scan(&found).Error; err != nil {
 		return page, fmt.Errorf("read the register: %w", err)
 	}
-	found, page.Next = db.Cut(order, found, limit, func(e projection.RegisterEntryRow) (int64, string) { return e.At, e.RowID })
+	found, page.Next = db.Cut(
+		order,
+		found,
+		limit,
+		func(e projection.RegisterEntryRow) (int64, string) { return e.At, e.RowID },
+	)
 	ids := db.Map(found, func(e projection.RegisterEntryRow) string { return e.RowID })
 	if page.Items, err = assembleRegisterRows(queryReadableEntries(tx, f.Reader), ids); err != nil {
 		return page, err
@@ -241,7 +241,7 @@ func fillCaseTitles(tx *gorm.DB, s record.Scope, ids []string, rows []record.Reg
 
 	q := db.Fresh(tx).Table(projection.CasesTable).
 		Where("number IN (SELECT case_number FROM register_entries WHERE row_id IN ?)", db.Padded(ids))
-	cases, err := readCaseMap(visibility.LimitToScope(q, s, projection.CasesTable, "number"))
+	cases, err := projection.ReadCaseMap(visibility.LimitToScope(q, s, projection.CasesTable, "number"))
 	if err != nil {
 		return err
 	}
@@ -255,13 +255,6 @@ func fillCaseTitles(tx *gorm.DB, s record.Scope, ids []string, rows []record.Reg
 	}
 
 	return nil
-}
-
-// readCaseMap returns the cases of a query on their table, by number.
-func readCaseMap(q *gorm.DB) (map[string]record.Case, error) {
-	list, err := projection.ListOfCases[record.Case](projection.WithBodies(q), "the cases")
-	err = damage.Skip(q.Statement.Context, err)
-	return slicex.Index(list, func(c record.Case) (string, record.Case) { return c.Number, c }), err
 }
 
 const maxSuggestedNames = 10
@@ -313,7 +306,11 @@ func namedEntries(tx *gorm.DB, reader record.RegisterReader) *gorm.DB {
 }
 
 // newestEntry returns unit's newest readable entry with nameID, or else the district's newest, or else the zero value.
-func newestEntry(tx *gorm.DB, reader record.RegisterReader, district, unit, nameID string) (projection.RegisterEntryRow, error) {
+func newestEntry(
+	tx *gorm.DB,
+	reader record.RegisterReader,
+	district, unit, nameID string,
+) (projection.RegisterEntryRow, error) {
 	var e projection.RegisterEntryRow
 	result := namedEntries(tx, reader).
 		Select("*, CASE WHEN unit = ? THEN 1 ELSE 0 END AS own", unit).
@@ -349,4 +346,18 @@ func (r *Reader) Registered(
 	}
 
 	return known, nil
+}
+
+// MoveRegisters saves the moved units' register entries again, so that each is filed under its unit's present
+// district and successor.
+func MoveRegisters(o *Reorganiser) error {
+	var entries []projection.RegisterEntryRow
+	if err := o.TX.Where("unit IN ?", o.Moved).Find(&entries).Error; err != nil {
+		return fmt.Errorf("read the registers: %w", err)
+	}
+	rows := slicex.Index(entries, func(e projection.RegisterEntryRow) (string, bool) { return e.RowID, true })
+	if len(rows) > 0 {
+		o.AddEffect("台账里的 %d 条记录一并转到「%s」。", len(rows), o.After[o.To].Name)
+	}
+	return projection.SaveEntries(o.TX, entries)
 }

@@ -216,3 +216,10 @@ func (r registerImportRow) audit(tx *gorm.DB, what string, changes []record.Audi
 		Changes: changes,
 	})
 }
+
+// CountImportedRows counts the rows that were imported into the registers of a kind, and not withdrawn.
+func (r *Reader) CountImportedRows(ctx context.Context, kind procedure.Kind) (n int, err error) {
+	err = r.db.Read(ctx).Model(&registerImportRow{}).Where("kind = ? AND withdrawn_by = ''", string(kind)).
+		Select("coalesce(sum(entries), 0)").Scan(&n).Error
+	return n, err
+}

@@ -47,7 +47,7 @@ func (s *Store) DetectRestore(ctx context.Context, now time.Time) (*record.Resto
 // promoted standby before the restore is recorded. It calls report with each restore that this store records.
 func (s *Store) DetectRestoresOnConnect(report func(record.Restore)) {
 	s.db.CheckConnections(func(conn *gorm.DB) (done bool, err error) {
-		restore, err := detectRestore(conn, s.now())
+		restore, err := detectRestore(conn, s.EngineTime())
 		switch {
 		case errors.Is(err, errUnidentified):
 			// A hosted PostgreSQL may always refuse, and must still be usable.

@@ -50,7 +50,7 @@ func (r *Reader) queryRollParts(tx *gorm.DB, part personal.Part) *gorm.DB {
 	return tx.Table("cases").
 		Select("number, open, changed_at, COALESCE(announced, 0) AS announced, COALESCE(erased, 0) AS erased").
 		Joins("LEFT JOIN roll_erasures ON roll = number AND part = ?", part).
-		Where("number IN (?)", rollsOf(r.personal.withPart(part)))
+		Where("number IN (?)", r.RollsWith(part))
 }
 
 // Erasures returns, for each part of a case's personal data, when the case ended and when erasure was announced and

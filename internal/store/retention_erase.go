@@ -94,7 +94,7 @@ func (s *Store) announceOrErase(
 // eraseRollPart erases one part of a case's personal data. For personal.Names it also deletes the attachments that show
 // a voter's choice.
 func (s *Store) eraseRollPart(tx *gorm.DB, number string, part personal.Part) error {
-	if err := s.personal.erase(tx, number, part); err != nil || part != personal.Names {
+	if err := s.ErasePersonal(tx, number, part); err != nil || part != personal.Names {
 		return err
 	}
 	return errors.Join(

@@ -29,12 +29,8 @@ func (r *Reader) RunningOnVersions(
 func (r *Reader) CasesEndedSince(ctx context.Context, kind procedure.Kind, since time.Time) ([]record.Case, error) {
 	q := r.db.Read(ctx).Table(projection.CasesTable).
 		Where("open = FALSE AND kind = ? AND changed_at >= ?", string(kind), db.Micros(since))
-	return projection.ListOfCases[record.Case](projection.WithBodies(q).Order("changed_at, number"), "the ended cases of "+string(kind))
-}
-
-// CountImportedRows counts the rows that were imported into the registers of a kind, and not withdrawn.
-func (r *Reader) CountImportedRows(ctx context.Context, kind procedure.Kind) (n int, err error) {
-	err = r.db.Read(ctx).Model(&registerImportRow{}).Where("kind = ? AND withdrawn_by = ''", string(kind)).
-		Select("coalesce(sum(entries), 0)").Scan(&n).Error
-	return n, err
+	return projection.ListOfCases[record.Case](
+		projection.WithBodies(q).Order("changed_at, number"),
+		"the ended cases of "+string(kind),
+	)
 }

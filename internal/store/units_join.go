@@ -82,22 +82,6 @@ func JoinDefinitions(o *Reorganiser) error {
 	return nil
 }
 
-// JoinIndicators copies the joining street's indicators to the district, unless the district has set its own.
-func JoinIndicators(o *Reorganiser) error {
-	var rows []indicatorSheetRow
-	if err := o.TX.Where("district = ?", o.Unit).Find(&rows).Error; err != nil || len(rows) == 0 {
-		return err
-	}
-	rows[0].District = o.To
-	result := db.Once(o.TX, "district").Create(&rows[0])
-	if result.RowsAffected > 0 {
-		o.AddEffect("区里还没有设定指标，沿用街道的。")
-	} else {
-		o.AddEffect("以后用区里的指标。")
-	}
-	return result.Error
-}
-
 // JoinRules copies the joining street's rules to the district as version 1, if the district has neither rules nor
 // another street. Otherwise it only adds an effect saying that the district's rules apply: other streets must not get
 // rules that nobody has confirmed for them.
@@ -125,7 +109,7 @@ func JoinRules(o *Reorganiser) error {
 		first := own[0]
 		first.District, first.Version = o.To, 1
 		first.Reason = "沿用" + o.Before[o.Unit].Name + "的规则"
-		first.At = db.Micros(o.store.CaseTime(o.TX))
+		first.At = db.Micros(o.Now())
 		if err := o.TX.Create(&first).Error; err != nil {
 			return fmt.Errorf("carry the rules over: %w", err)
 		}

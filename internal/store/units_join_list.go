@@ -25,7 +25,7 @@ func JoinList(o *Reorganiser) error {
 	}
 
 	if len(theirs) > 0 {
-		if err := o.requireNoRevision(); err != nil {
+		if err := requireNoRevision(o); err != nil {
 			return err
 		}
 	}
@@ -39,9 +39,9 @@ func JoinList(o *Reorganiser) error {
 	}
 
 	if len(theirs) == 0 {
-		err = o.adoptList(own[len(own)-1], items)
+		err = adoptList(o, own[len(own)-1], items)
 	} else {
-		err = o.addAdmittedWork(theirs, items)
+		err = addAdmittedWork(o, theirs, items)
 	}
 
 	o.AddEffect("街道在办的准入以后记入区里的清单；街道的各版清单仍可查阅。")
@@ -50,7 +50,7 @@ func JoinList(o *Reorganiser) error {
 
 // requireNoRevision refuses the join while the street revises its list. A revision names items by their numbers, which
 // mean other items in the district's list.
-func (o *Reorganiser) requireNoRevision() error {
+func requireNoRevision(o *Reorganiser) error {
 	var numbers []string
 	err := o.TX.Table(projection.CasesTable).
 		Where("open = ? AND kind = ? AND unit IN ?", true, "revision", o.Moved).
@@ -69,8 +69,8 @@ func (o *Reorganiser) requireNoRevision() error {
 
 // adoptList continues the street's list as the district's. Items keep their numbers, and versions count on from the
 // street's newest, so that no later item gets one of those numbers.
-func (o *Reorganiser) adoptList(newest projection.ListRow, items []procedure.ListItem) error {
-	v, err := o.allocateListVersion(newest, "沿用"+o.Before[o.Unit].Name+"的清单")
+func adoptList(o *Reorganiser, newest projection.ListRow, items []procedure.ListItem) error {
+	v, err := allocateListVersion(o, newest, "沿用"+o.Before[o.Unit].Name+"的清单")
 	if err != nil {
 		return err
 	}
@@ -82,7 +82,7 @@ func (o *Reorganiser) adoptList(newest projection.ListRow, items []procedure.Lis
 // addAdmittedWork publishes a new version of the district's list, with the unexpired admitted work among the
 // street's items added under new numbers. theirs are the district's versions, oldest first. It publishes nothing if
 // there is no such work.
-func (o *Reorganiser) addAdmittedWork(theirs []projection.ListRow, items []procedure.ListItem) error {
+func addAdmittedWork(o *Reorganiser, theirs []projection.ListRow, items []procedure.ListItem) error {
 	o.AddEffect("以后用区里的清单。")
 	items = slices.DeleteFunc(items, func(it procedure.ListItem) bool {
 		return it.Case == "" || (it.ValidUntil != "" && it.ValidUntil < o.Day.String())
@@ -92,7 +92,7 @@ func (o *Reorganiser) addAdmittedWork(theirs []projection.ListRow, items []proce
 	}
 
 	newest := theirs[len(theirs)-1]
-	v, err := o.allocateListVersion(newest, "列入"+o.Before[o.Unit].Name+"已准入的事项")
+	v, err := allocateListVersion(o, newest, "列入"+o.Before[o.Unit].Name+"已准入的事项")
 	if err != nil {
 		return err
 	}
@@ -113,8 +113,8 @@ func (o *Reorganiser) addAdmittedWork(theirs []projection.ListRow, items []proce
 
 // allocateListVersion allocates and returns a new version of the district's list, without items, numbered
 // higher than after.
-func (o *Reorganiser) allocateListVersion(after projection.ListRow, why string) (record.ListVersion, error) {
-	now := o.store.CaseTime(o.TX)
+func allocateListVersion(o *Reorganiser, after projection.ListRow, why string) (record.ListVersion, error) {
+	now := o.Now()
 	year := max(calendar.DateOf(now).Year, after.Year)
 	n, err := NextCounterValue(o.TX, o.To, listCounter, year)
 	if year == after.Year {

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
 	"gorm.io/gorm"
 
@@ -34,6 +35,9 @@ type Reorganiser struct {
 func (o *Reorganiser) AddEffect(format string, args ...any) {
 	o.Out.Changes = append(o.Out.Changes, fmt.Sprintf(format, args...))
 }
+
+// Now returns the case time.
+func (o *Reorganiser) Now() time.Time { return o.store.CaseTime(o.TX) }
 
 // BeginReorganisation changes the tree of units in the caller's transaction. The caller then runs the steps
 // that follow from it.
@@ -163,20 +167,6 @@ func DescribeCases(o *Reorganiser) error {
 	}
 	o.AddEffect("已办结的办件、公告和档案保留当时的名称。")
 	return nil
-}
-
-// MoveRegisters saves the moved units' register entries again, so that each is filed under its unit's present
-// district and successor.
-func MoveRegisters(o *Reorganiser) error {
-	var entries []projection.RegisterEntryRow
-	if err := o.TX.Where("unit IN ?", o.Moved).Find(&entries).Error; err != nil {
-		return fmt.Errorf("read the registers: %w", err)
-	}
-	rows := slicex.Index(entries, func(e projection.RegisterEntryRow) (string, bool) { return e.RowID, true })
-	if len(rows) > 0 {
-		o.AddEffect("台账里的 %d 条记录一并转到「%s」。", len(rows), o.After[o.To].Name)
-	}
-	return projection.SaveEntries(o.TX, entries)
 }
 
 // AuditReorganisation writes the audit entry of a move or merge, and a second one in the district that the

@@ -177,3 +177,8 @@ func RequireChange(result *gorm.DB, action string, unchanged error) error {
 	}
 	return ErrorOf(result, action)
 }
+
+// FromSubquery starts a query on the result of c, to be filtered and paged.
+func FromSubquery(tx *gorm.DB, c Condition) *gorm.DB {
+	return tx.Table("(?) AS found", gorm.Expr(c.SQL(), c.Args()...))
+}

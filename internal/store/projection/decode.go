@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/platform/each"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
+	"gongzhi/internal/slicex"
 	"gongzhi/internal/store/db"
 )
 
@@ -78,4 +79,14 @@ func (row CaseRow) Remains() record.Case {
 		c.ClosedAt = new(c.ChangedAt)
 	}
 	return c
+}
+
+// NumbersPerQuery keeps a list of case numbers within what a database takes as parameters.
+const NumbersPerQuery = 512
+
+// ReadCaseMap returns the cases of a query on their table, by number.
+func ReadCaseMap(q *gorm.DB) (map[string]record.Case, error) {
+	list, err := ListOfCases[record.Case](WithBodies(q), "the cases")
+	err = damage.Skip(q.Statement.Context, err)
+	return slicex.Index(list, func(c record.Case) (string, record.Case) { return c.Number, c }), err
 }

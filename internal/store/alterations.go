@@ -78,7 +78,7 @@ func (r *Reader) WarnedPayments(
 }
 
 func readWarnedPayments(q *gorm.DB) ([]record.WarnedPayment, error) {
-	list, err := db.Bodies[record.WarnedPayment](q.Table(warnedPaymentsTable).Order("day, source"),
+	list, err := db.Bodies[record.WarnedPayment](q.Table(WarnedPaymentsTable).Order("day, source"),
 		"the warned payments")
 	slices.SortStableFunc(list, func(a, b record.WarnedPayment) int { return a.At.Compare(b.At) })
 	return list, err

@@ -108,7 +108,7 @@ type filedTask struct {
 	filer string
 }
 
-const selectFiledTasks = `SELECT case_number, body, ` + holderName +
+const selectFiledTasks = `SELECT case_number, body, ` + HolderName +
 	`, (SELECT unit FROM cases WHERE number = tasks.case_number) FROM tasks`
 
 func scanTaskWithFilingUnit(rows *sql.Rows) (t *filedTask, err error) {
@@ -118,7 +118,7 @@ func scanTaskWithFilingUnit(rows *sql.Rows) (t *filedTask, err error) {
 		return t, err
 	}
 	t.Task, err = projection.DecodeOfCase[record.Task](number, body)
-	t.Holder = withUnitName(t.Holder, name)
+	t.Holder = WithUnitName(t.Holder, name)
 	return t, err
 }
 

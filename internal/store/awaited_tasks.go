@@ -51,9 +51,9 @@ func (r *Reader) FillExpected(ctx context.Context, tasks []record.Task) error {
 	return nil
 }
 
-// excludeOptionalTasks recomputes the task summary of listed cases without their optional tasks. The projection counts
+// ExcludeOptionalTasks recomputes the task summary of listed cases without their optional tasks. The projection counts
 // those, because events do not say which tasks are optional.
-func (r *Reader) excludeOptionalTasks(ctx context.Context, cases []record.Case) error {
+func (r *Reader) ExcludeOptionalTasks(ctx context.Context, cases []record.Case) error {
 	e := r.newExpectations()
 	procedures := map[string]procedure.Procedure{}
 	var numbers []string

@@ -38,7 +38,7 @@ func (r *Reader) Case(ctx context.Context, s record.Scope, number string) (recor
 	if err != nil {
 		return record.Case{}, fmt.Errorf("read the case: %w", err)
 	}
-	return r.decodeCase(number, body, unit)
+	return r.DecodeCase(number, body, unit)
 }
 
 // filingUnit selects the name and the former names of the unit that filed a case.
@@ -87,7 +87,7 @@ func (r *Reader) readDesk(ctx context.Context, s record.Scope, number, ofTasks s
 			return err
 		case what == "case":
 			found = true
-			desk.Case, err = r.decodeCase(number, body, unit)
+			desk.Case, err = r.DecodeCase(number, body, unit)
 		case !found: // the case comes first, if the scope sees it
 			return errNoCase(number)
 		case what == "task" || what == "superseded":
@@ -97,8 +97,8 @@ func (r *Reader) readDesk(ctx context.Context, s record.Scope, number, ofTasks s
 			var t record.Task
 			t, err = r.decodeTask(number, body)
 			if t.Unfinished() { // its unit may have been renamed since it was opened
-				renameNextHolder(&desk.Case, t.Holder, unit.Name)
-				t.Holder = withUnitName(t.Holder, unit.Name)
+				RenameNextHolder(&desk.Case, t.Holder, unit.Name)
+				t.Holder = WithUnitName(t.Holder, unit.Name)
 			} else if err == nil {
 				err = setNameAtClosing(&t, unit)
 			}
@@ -128,16 +128,16 @@ func (r *Reader) readDesk(ctx context.Context, s record.Scope, number, ofTasks s
 	return desk, nil
 }
 
-// decodeCase decodes a case and fills in the names of its procedure and unit, and of an end for which its
+// DecodeCase decodes a case and fills in the names of its procedure and unit, and of an end for which its
 // procedure has own words.
-func (r *Reader) decodeCase(number, body string, unit unittable.Row) (record.Case, error) {
+func (r *Reader) DecodeCase(number, body string, unit unittable.Row) (record.Case, error) {
 	c, err := projection.DecodeOfCase[record.Case](number, body)
 	if err != nil {
 		return c, err
 	}
-	c = withFormerEndCause(c)
+	c = WithFormerEndCause(c)
 	c.KindName = r.KindName(c.Kind)
-	if p := r.builtIn(c.Kind); p.Ends[c.State] != "" {
+	if p := r.BuiltInProcedure(c.Kind); p.Ends[c.State] != "" {
 		c.StateName = p.StateName(c.State)
 	}
 	c.UnitName, err = unit.NameInCase(c.ClosedAt)
@@ -194,14 +194,14 @@ func (r *Reader) CaseCopies(ctx context.Context, number string) ([]record.Copy, 
 	if err != nil || len(list) == 0 {
 		return list, err
 	}
-	kinds, err := r.readKinds(ctx, []string{number})
+	kinds, err := r.KindsOfCases(ctx, []string{number})
 	if err != nil {
 		return nil, err
 	}
 	for i := range list {
 		list[i].KindName = r.KindName(kinds[number])
 	}
-	return list, r.fillLaterReads(ctx, list)
+	return list, r.FillLaterReads(ctx, list)
 }
 
 // readCaseBodies decodes a case's rows in a projection table, in the order of the events that created them.

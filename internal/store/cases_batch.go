@@ -33,7 +33,7 @@ func (r *Reader) CurrentForms(ctx context.Context, numbers []string) (map[string
 	}
 	for _, c := range list {
 		if !json.Valid(forms[c.Number]) {
-			return nil, damage.Of(c.Number, errBrokenJSON)
+			return nil, damage.Of(c.Number, ErrBrokenJSON)
 		}
 	}
 

@@ -113,8 +113,8 @@ func applyLaterReads(tx *gorm.DB, of db.Condition) error {
 	return db.ErrorOf(result, "mark copies as read")
 }
 
-// fillLaterReads sets ReadAt and ReadBy on the copies that were read after their case had closed.
-func (r *Reader) fillLaterReads(ctx context.Context, copies []record.Copy) error {
+// FillLaterReads sets ReadAt and ReadBy on the copies that were read after their case had closed.
+func (r *Reader) FillLaterReads(ctx context.Context, copies []record.Copy) error {
 	if len(copies) == 0 {
 		return nil
 	}

@@ -91,10 +91,10 @@ func checkBodies[V any](tx *gorm.DB, table, number string) error {
 
 // A suspect is a case that somebody could not read. It has a row in the table faults, without a run or attempts.
 const (
-	isSuspicion = "run = '' AND activity = 'read'"
+	IsSuspicion = "run = '' AND activity = 'read'"
 	givenUp     = "given up"
 	// IsGivenUp is a condition on the table cases: see GiveUpCase.
-	IsGivenUp = "EXISTS (SELECT 1 FROM faults WHERE faults.case_number = cases.number AND " + isSuspicion +
+	IsGivenUp = "EXISTS (SELECT 1 FROM faults WHERE faults.case_number = cases.number AND " + IsSuspicion +
 		" AND faults.type = '" + givenUp + "')"
 )
 
@@ -110,7 +110,7 @@ func (s *Store) Suspect(ctx context.Context, numbers []string) error {
 
 // ClearSuspicion notes that some cases can be read. They are then no longer given up either.
 func (s *Store) ClearSuspicion(ctx context.Context, numbers ...string) error {
-	result := s.db.Write(ctx).Exec("DELETE FROM faults WHERE case_number IN ? AND "+isSuspicion, numbers)
+	result := s.db.Write(ctx).Exec("DELETE FROM faults WHERE case_number IN ? AND "+IsSuspicion, numbers)
 	return db.ErrorOf(result, "note the readable cases")
 }
 
@@ -121,7 +121,7 @@ func (s *Store) GiveUpCase(ctx context.Context, number string) error {
 	if err := s.Suspect(ctx, []string{number}); err != nil {
 		return err
 	}
-	result := s.db.Write(ctx).Exec("UPDATE faults SET type = ? WHERE case_number = ? AND "+isSuspicion, givenUp, number)
+	result := s.db.Write(ctx).Exec("UPDATE faults SET type = ? WHERE case_number = ? AND "+IsSuspicion, givenUp, number)
 	return db.ErrorOf(result, "give up an unreadable case")
 }
 
@@ -129,7 +129,7 @@ func (s *Store) GiveUpCase(ctx context.Context, number string) error {
 // filing whose workflow stores its events later.
 func (r *Reader) Suspects(ctx context.Context) ([]string, error) {
 	return db.Gather(r.db.Read(ctx), "the suspects", db.ScanText,
-		`SELECT case_number FROM faults WHERE type <> ? AND `+isSuspicion+`
+		`SELECT case_number FROM faults WHERE type <> ? AND `+IsSuspicion+`
 		UNION SELECT number FROM cases
 			WHERE open = ? AND NOT EXISTS (SELECT 1 FROM filings WHERE filings.case_number = cases.number)
 		ORDER BY 1`, givenUp, true)
@@ -141,8 +141,8 @@ func (r *Reader) CasesAfter(ctx context.Context, after string, limit int) ([]str
 	return db.Column[string](q, "number", "the numbers of cases")
 }
 
-// markSuspects sets Unreadable and IsGivenUp of those of some cases that are suspects.
-func (r *Reader) markSuspects(ctx context.Context, list []record.Case) error {
+// MarkSuspects sets Unreadable and IsGivenUp of those of some cases that are suspects.
+func (r *Reader) MarkSuspects(ctx context.Context, list []record.Case) error {
 	if len(list) == 0 {
 		return nil
 	}
@@ -150,7 +150,7 @@ func (r *Reader) markSuspects(ctx context.Context, list []record.Case) error {
 	var suspects []struct{ CaseNumber, Type string }
 	numbers := db.Map(list, func(c record.Case) string { return c.Number })
 	result := r.db.Read(ctx).Table("faults").Select("case_number, type").
-		Where("case_number IN ? AND "+isSuspicion, numbers).Scan(&suspects)
+		Where("case_number IN ? AND "+IsSuspicion, numbers).Scan(&suspects)
 
 	for _, suspect := range suspects {
 		c := &list[slices.Index(numbers, suspect.CaseNumber)]

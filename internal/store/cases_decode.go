@@ -25,7 +25,7 @@ func (r *Reader) decodeCases(ctx context.Context, rows []projection.CaseRow) ([]
 	}
 
 	list, err := db.Convert(rows, func(row projection.CaseRow) (record.Case, error) {
-		c, err := r.decodeCase(row.Number, row.Body, names[row.Unit])
+		c, err := r.DecodeCase(row.Number, row.Body, names[row.Unit])
 		if !damage.Is(err) {
 			return c, err
 		}
@@ -37,10 +37,10 @@ func (r *Reader) decodeCases(ctx context.Context, rows []projection.CaseRow) ([]
 	if err != nil {
 		return nil, err
 	}
-	if err := r.markSuspects(ctx, list); err != nil {
+	if err := r.MarkSuspects(ctx, list); err != nil {
 		return nil, err
 	}
-	if err := r.excludeOptionalTasks(ctx, list); err != nil {
+	if err := r.ExcludeOptionalTasks(ctx, list); err != nil {
 		return nil, err
 	}
 	if err := r.placeOpenCases(ctx, list); err != nil {
@@ -54,7 +54,7 @@ func (r *Reader) decodeCases(ctx context.Context, rows []projection.CaseRow) ([]
 func (r *Reader) decodeListedTasks(ctx context.Context, rows []projection.TaskRow) []record.Task {
 	list := make([]record.Task, 0, len(rows))
 	for _, row := range rows {
-		task, err := r.decodeTaskRow(row)
+		task, err := r.DecodeTaskRow(row)
 		if err != nil {
 			damage.Note(ctx, err)
 			holder := procedure.Holder{Unit: row.HolderUnit, Role: procedure.Role(row.HolderRole), User: row.HolderUser}
@@ -78,7 +78,7 @@ func (r *Reader) decodeListedTasks(ctx context.Context, rows []projection.TaskRo
 // fillGists sets Task.Gist.
 func (r *Reader) fillGists(ctx context.Context, tasks []record.Task) error {
 	kinds := slicex.Index(tasks, func(t record.Task) (string, procedure.Kind) { return t.Case, t.Kind })
-	gists, err := r.readGists(r.db.Read(ctx), kinds)
+	gists, err := r.ReadGists(r.db.Read(ctx), kinds)
 	for i := range tasks {
 		tasks[i].Gist = gists[tasks[i].Case]
 	}
@@ -101,7 +101,7 @@ func (r *Reader) showPresentHolderNames(ctx context.Context, tasks []record.Task
 	var rows []struct{ ID, Name string }
 
 	err := r.db.Read(ctx).Table(projection.TasksTable).
-		Select("id, "+holderName+" AS name").
+		Select("id, "+HolderName+" AS name").
 		Where("id IN ?", slices.Collect(maps.Keys(open))).
 		Scan(&rows).Error
 	if err != nil {
@@ -109,7 +109,7 @@ func (r *Reader) showPresentHolderNames(ctx context.Context, tasks []record.Task
 	}
 
 	for _, row := range rows {
-		open[row.ID].Holder = withUnitName(open[row.ID].Holder, row.Name)
+		open[row.ID].Holder = WithUnitName(open[row.ID].Holder, row.Name)
 	}
 	return nil
 }
@@ -139,8 +139,8 @@ func (r *Reader) renameNextHolders(ctx context.Context, cases []record.Case) err
 
 	var rows []struct{ CaseNumber, Holder, Name string }
 	err := r.db.Read(ctx).Table(projection.TasksTable).
-		Select("case_number, ? AS holder, "+holderName+" AS name", r.db.BodyMember("holder")).
-		Where("case_number IN ? AND "+projection.StillOpen+" AND "+holderName+" <> ''", numbers).
+		Select("case_number, ? AS holder, "+HolderName+" AS name", r.db.BodyMember("holder")).
+		Where("case_number IN ? AND "+projection.StillOpen+" AND "+HolderName+" <> ''", numbers).
 		Scan(&rows).Error
 	if err != nil {
 		return fmt.Errorf("read the renamed holders: %w", err)
@@ -148,7 +148,7 @@ func (r *Reader) renameNextHolders(ctx context.Context, cases []record.Case) err
 
 	for _, row := range rows {
 		if h, err := db.Decode[procedure.Holder](row.Holder); err == nil { // a damaged task has no holder
-			renameNextHolder(waiting[row.CaseNumber], h, row.Name)
+			RenameNextHolder(waiting[row.CaseNumber], h, row.Name)
 		}
 	}
 

@@ -173,7 +173,7 @@ func (r *Reader) listProjected(ctx context.Context, which db.Condition) ([]proce
 		// of a caseDoc, which takes much longer to decode
 		c, err := projection.DecodeOfCase[struct{ Amended []int64 }](row.Number, row.Body)
 		_, isPast := procedure.PastOf(ctx, row.Number)
-		isWhole := row.Form != "" && !isBrokenJSON(filed.Form)
+		isWhole := row.Form != "" && !IsBrokenJSON(filed.Form)
 		isAsFiled := isWhole && len(c.Amended) == 0 && !hasEncryptedFields(filed.Form) && !isPast
 		if err == nil && !isAsFiled {
 			filed.Form, err = r.CaseForm(ctx, row.Number)

@@ -77,9 +77,9 @@ func queryTerms(words []string, prefixMark string) (terms []string) {
 	return slices.Compact(terms)
 }
 
-// fullTextCandidates selects the cases whose text, form or tasks may contain all of some words. At least one word
+// FullTextCandidates selects the cases whose text, form or tasks may contain all of some words. At least one word
 // must not be blank.
-func (r *Reader) fullTextCandidates(words ...string) db.Condition {
+func (r *Reader) FullTextCandidates(words ...string) db.Condition {
 	closed := db.Where(
 		"SELECT case_number FROM fts_terms CROSS JOIN fts_cases ON id = fts_terms.rowid WHERE fts_terms MATCH ?",
 		strings.Join(queryTerms(words, "*"), " AND ")+" OR "+anyText,
@@ -91,14 +91,14 @@ func (r *Reader) fullTextCandidates(words ...string) db.Condition {
 	return db.UnionAll(projection.CasesWhere(db.Where("open = TRUE")), closed)
 }
 
-// searchCandidates returns queries for sets of cases, each of which contains all that searchCases finds for words. Unit
+// SearchCandidates returns queries for sets of cases, each of which contains all that searchCases finds for words. Unit
 // names change and are not indexed, so a word that occurs in a unit's name gets its own set, which includes the cases
 // that name such a unit.
-func (r *Reader) searchCandidates(tx *gorm.DB, words []string) (sets []db.Condition, err error) {
+func (r *Reader) SearchCandidates(tx *gorm.DB, words []string) (sets []db.Condition, err error) {
 	var plain []string
 	for _, word := range words {
 		var units []string
-		if err := unitsNamed(tx, word).Limit(1).Pluck("code", &units).Error; err != nil {
+		if err := UnitsNamed(tx, word).Limit(1).Pluck("code", &units).Error; err != nil {
 			return nil, fmt.Errorf("search the names of units: %w", err)
 		}
 		if len(units) == 0 {
@@ -106,14 +106,14 @@ func (r *Reader) searchCandidates(tx *gorm.DB, words []string) (sets []db.Condit
 			continue
 		}
 		sets = append(sets, db.UnionAll(
-			r.fullTextCandidates(word),
-			projection.CasesWhere(db.Where("unit IN (?)", unitsNamed(tx, word))),
-			db.Where("SELECT case_number FROM case_form_units WHERE unit IN (?)", unitsNamed(tx, word)),
+			r.FullTextCandidates(word),
+			projection.CasesWhere(db.Where("unit IN (?)", UnitsNamed(tx, word))),
+			db.Where("SELECT case_number FROM case_form_units WHERE unit IN (?)", UnitsNamed(tx, word)),
 		))
 	}
 
 	if len(plain) > 0 {
-		sets = slices.Insert(sets, 0, r.fullTextCandidates(plain...))
+		sets = slices.Insert(sets, 0, r.FullTextCandidates(plain...))
 	}
 	return sets, nil
 }

@@ -19,9 +19,9 @@ func (r *Reader) isBuiltIn(kind procedure.Kind) bool {
 	return slices.ContainsFunc(r.published.compiled, func(p procedure.Procedure) bool { return p.Kind == kind })
 }
 
-// readGists returns the gists of some cases by their numbers. kinds has the procedure of each case; a
+// ReadGists returns the gists of some cases by their numbers. kinds has the procedure of each case; a
 // built-in one has no gist.
-func (r *Reader) readGists(tx *gorm.DB, kinds map[string]procedure.Kind) (map[string]string, error) {
+func (r *Reader) ReadGists(tx *gorm.DB, kinds map[string]procedure.Kind) (map[string]string, error) {
 	var numbers []string
 	for number, kind := range kinds {
 		if !r.isBuiltIn(kind) {

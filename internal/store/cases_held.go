@@ -290,7 +290,7 @@ func (r *Reader) readOwnShares(
 	}
 
 	q := r.db.Read(ctx).Where("id IN ?", slices.Collect(maps.Values(first)))
-	tasks, err := db.List(q, "the own tasks", r.decodeTaskRow)
+	tasks, err := db.List(q, "the own tasks", r.DecodeTaskRow)
 	if err != nil {
 		return err
 	}

@@ -233,7 +233,7 @@ func (r *Reader) candidateSets(tx *gorm.DB, s record.Scope, f record.CaseFilter)
 	if strings.TrimSpace(f.Phrase) != "" {
 		texts = append(texts, f.Phrase)
 	}
-	found, err := r.searchCandidates(tx, texts)
+	found, err := r.SearchCandidates(tx, texts)
 	return append(sets, found...), err
 }
 
@@ -299,9 +299,9 @@ func (r *Reader) filterCases(q *gorm.DB, s record.Scope, f record.CaseFilter) *g
 	}
 
 	if f.Phrase != "" {
-		q = q.Where(ContainingPhrase(db.Fresh(q), "search", f.Phrase).Or("unit IN (?)", unitsNamed(q, f.Phrase)))
+		q = q.Where(ContainingPhrase(db.Fresh(q), "search", f.Phrase).Or("unit IN (?)", UnitsNamed(q, f.Phrase)))
 	}
-	return searchCases(q, f.Text)
+	return SearchCases(q, f.Text)
 }
 
 // RecentCases returns the cases of some kinds that are open or have changed since a moment, the one that has changed

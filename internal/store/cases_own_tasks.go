@@ -35,8 +35,11 @@ func (r *Reader) todoConditions(ctx context.Context, s record.Scope) ([]db.Condi
 }
 
 func openTaskConditions(g record.Grant) []db.Condition {
-	return visibility.OwnerConditions(visibility.HoldersOf(record.Scope{g}, visibility.IsWritingRole), projection.TasksTable,
-		db.Where("open = TRUE"))
+	return visibility.OwnerConditions(
+		visibility.HoldersOf(record.Scope{g}, visibility.IsWritingRole),
+		projection.TasksTable,
+		db.Where("open = TRUE"),
+	)
 }
 
 // findRecusedTasks returns the ids of a grant's open tasks from which its user is recused as the applicant. Damaged
@@ -53,9 +56,14 @@ func (r *Reader) findRecusedTasks(ctx context.Context, g record.Grant) ([]string
 	held := db.Either(openTaskConditions(g))
 
 	// The CASE expression stops the query planner from using the indexes on the holder columns.
-	q := r.db.Read(ctx).Model(&projection.TaskRow{}).Where("case_number IN (SELECT number FROM "+filed.SQL()+")", filed.Args()...).
+	q := r.db.Read(ctx).
+		Model(&projection.TaskRow{}).
+		Where("case_number IN (SELECT number FROM "+filed.SQL()+")", filed.Args()...).
 		Where("superseded = FALSE AND CASE WHEN "+held.SQL()+" THEN TRUE END", held.Args()...)
-	tasks, err := projection.ListOfCases[record.Task](q.Select("case_number, body"), "the tasks in the user's own cases")
+	tasks, err := projection.ListOfCases[record.Task](
+		q.Select("case_number, body"),
+		"the tasks in the user's own cases",
+	)
 	if len(tasks) == 0 {
 		return nil, each.IgnoreBadItems(err)
 	}
@@ -69,7 +77,7 @@ func (r *Reader) findRecusedTasks(ctx context.Context, g record.Grant) ([]string
 
 	var ids []string
 	for _, c := range cases {
-		p, err := r.procedureOf(r.db.Read(ctx), c)
+		p, err := r.ProcedureOfCase(r.db.Read(ctx), c)
 		if err != nil {
 			return nil, err
 		}

@@ -12,13 +12,13 @@ import (
 
 // A task records the name that its unit had when it was opened. While it is open, readers are shown the present name.
 
-// holderName selects the present name of a task's unit, with its successor if it was merged; it is empty if the unit
+// HolderName selects the present name of a task's unit, with its successor if it was merged; it is empty if the unit
 // has never changed.
-const holderName = `coalesce((SELECT coalesce(successor.name || '（原' || own.name || '）', own.name) FROM units AS own
+const HolderName = `coalesce((SELECT coalesce(successor.name || '（原' || own.name || '）', own.name) FROM units AS own
 	LEFT JOIN units AS successor ON successor.code = own.merged_into WHERE own.code = tasks.holder_unit AND own.former <> ''), '')`
 
 // holderNames selects holderName for an open task, and the present and the former names of its unit for a closed one.
-const holderNames = `CASE WHEN tasks.open THEN ` + holderName +
+const holderNames = `CASE WHEN tasks.open THEN ` + HolderName +
 	` ELSE coalesce((SELECT name FROM units WHERE code = tasks.holder_unit), '') END,
 	coalesce((SELECT former FROM units WHERE code = tasks.holder_unit), '')`
 
@@ -32,19 +32,19 @@ func setNameAtClosing(t *record.Task, unit unittable.Row) error {
 	return err
 }
 
-// withUnitName returns h with UnitName set to name. It changes nothing if name is empty, or if h stands for a post that
+// WithUnitName returns h with UnitName set to name. It changes nothing if name is empty, or if h stands for a post that
 // no unit has, because such a holder is recognised by its UnitName.
-func withUnitName(h procedure.Holder, name string) procedure.Holder {
+func WithUnitName(h procedure.Holder, name string) procedure.Holder {
 	if name != "" && !h.IsMissing() {
 		h.UnitName = name
 	}
 	return h
 }
 
-// renameNextHolder replaces the unit name in c.NextWho, the title of the holder who acts next, by name if
+// RenameNextHolder replaces the unit name in c.NextWho, the title of the holder who acts next, by name if
 // that holder is h.
-func renameNextHolder(c *record.Case, h procedure.Holder, name string) {
+func RenameNextHolder(c *record.Case, h procedure.Holder, name string) {
 	if rest, is := strings.CutPrefix(c.NextWho, h.Title()); is && (rest == "" || rest == projection.LateOnArrival) {
-		c.NextWho = withUnitName(h, name).Title() + rest
+		c.NextWho = WithUnitName(h, name).Title() + rest
 	}
 }

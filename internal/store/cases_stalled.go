@@ -123,7 +123,7 @@ func (r *Reader) OpenDisplays(ctx context.Context) ([]ops.Shown, error) {
 	for i := range list {
 		notices[i] = &list[i].Notice
 	}
-	return list, errors.Join(unread, r.completeLegacyNotices(ctx, notices))
+	return list, errors.Join(unread, r.CompleteLegacyNotices(ctx, notices))
 }
 
 // Begun returns, for the open cases of a kind, the named stages that they have entered and the named clocks that they

@@ -17,7 +17,7 @@ import (
 func (r *Reader) Task(ctx context.Context, s record.Scope, id string) (record.Task, error) {
 	c := visibility.To(s, projection.TasksTable, "case_number")
 	return db.Get(r.db.Read(ctx).Where("id = ?", id).Where(c.SQL(), c.Args()...), "the task",
-		db.NotFound(CodeTask, "未找到该待办，或您无权查看"), r.decodeTaskRow)
+		db.NotFound(CodeTask, "未找到该待办，或您无权查看"), r.DecodeTaskRow)
 }
 
 // decodeTask decodes a task and fills in the present name of its procedure.
@@ -27,18 +27,18 @@ func (r *Reader) decodeTask(number, body string) (record.Task, error) {
 	return t, err
 }
 
-func (r *Reader) decodeTaskRow(row projection.TaskRow) (record.Task, error) {
+func (r *Reader) DecodeTaskRow(row projection.TaskRow) (record.Task, error) {
 	return r.decodeTask(row.CaseNumber, row.Body)
 }
 
 // CaseTasks returns all tasks of a case, in the order they were opened.
 func (r *Reader) CaseTasks(ctx context.Context, number string) ([]record.Task, error) {
 	q := r.db.Read(ctx).Where("case_number = ?", number).Order("opened_seq")
-	return db.List(q, "the tasks of the case", r.decodeTaskRow)
+	return db.List(q, "the tasks of the case", r.DecodeTaskRow)
 }
 
-// readKinds finds the procedures of cases by their numbers.
-func (r *Reader) readKinds(ctx context.Context, numbers []string) (map[string]procedure.Kind, error) {
+// KindsOfCases finds the procedures of cases by their numbers.
+func (r *Reader) KindsOfCases(ctx context.Context, numbers []string) (map[string]procedure.Kind, error) {
 	if len(numbers) == 0 {
 		return nil, nil
 	}

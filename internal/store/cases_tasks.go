@@ -215,7 +215,7 @@ func (r *Reader) limitToAnswered(
 		sets = append(sets, projection.CasesWhere(db.Where("number = ?", f.Case)))
 	}
 	if words := record.SearchWords(f.Text); len(words) > 0 {
-		sets = append(sets, r.fullTextCandidates(words...))
+		sets = append(sets, r.FullTextCandidates(words...))
 	}
 	if f.Kind != "" {
 		sets = append(sets, r.casesOfKinds([]procedure.Kind{f.Kind}, db.Where("open = FALSE")))
@@ -290,12 +290,12 @@ func (r *Reader) Copies(
 
 	rows, page.Next = db.Cut(o, rows, limit, func(c projection.CopyRow) (int64, string) { return c.At, c.ID })
 	numbers := db.Map(rows, func(c projection.CopyRow) string { return c.CaseNumber })
-	kinds, err := r.readKinds(ctx, numbers)
+	kinds, err := r.KindsOfCases(ctx, numbers)
 	if err != nil {
 		return page, err
 	}
 
-	gists, err := r.readGists(r.db.Read(ctx), kinds)
+	gists, err := r.ReadGists(r.db.Read(ctx), kinds)
 	if err != nil {
 		return page, err
 	}
@@ -313,5 +313,5 @@ func (r *Reader) Copies(
 		return page, err
 	}
 
-	return page, r.fillLaterReads(ctx, page.Items)
+	return page, r.FillLaterReads(ctx, page.Items)
 }

@@ -40,13 +40,13 @@ type formUnitRow struct {
 
 func (formUnitRow) TableName() string { return projection.FormUnitsTable }
 
-// searchCases limits a query of cases to those that contain every word of a text: in their number, title, applicant,
+// SearchCases limits a query of cases to those that contain every word of a text: in their number, title, applicant,
 // unit, procedure or form.
-func searchCases(q *gorm.DB, text string) *gorm.DB {
+func SearchCases(q *gorm.DB, text string) *gorm.DB {
 	for _, word := range record.SearchWords(text) {
 		inForm := Containing(db.Fresh(q).Table(projection.WordsTable).Select("1").Where("case_number = cases.number"),
 			"words", word)
-		named := unitsNamed(q, word)
+		named := UnitsNamed(q, word)
 		// CASE keeps it a filter, for which the units are read once. As a join, PostgreSQL reads all
 		// units for each case.
 		naming := db.Fresh(q).Table(projection.FormUnitsTable).Select("1").
@@ -180,7 +180,7 @@ func (r *Reader) saveFormWords(tx *gorm.DB, forms []searchForm) error {
 	var rows []wordsRow
 	var named []formUnitRow
 	for _, f := range forms {
-		p, err := r.procedureOf(tx, f.kase)
+		p, err := r.ProcedureOfCase(tx, f.kase)
 		if err != nil {
 			return err
 		}
@@ -228,8 +228,8 @@ func (r *Reader) saveFormWords(tx *gorm.DB, forms []searchForm) error {
 	return db.ErrorOf(db.Once(tx, "case_number", "unit").CreateInBatches(named, 500), "index the units of the forms")
 }
 
-// procedureOf returns the procedure of a case in the case's version, or nil if it is unknown.
-func (r *Reader) procedureOf(tx *gorm.DB, c projection.CaseDoc) (*procedure.Procedure, error) {
+// ProcedureOfCase returns the procedure of a case in the case's version, or nil if it is unknown.
+func (r *Reader) ProcedureOfCase(tx *gorm.DB, c projection.CaseDoc) (*procedure.Procedure, error) {
 	i := slices.IndexFunc(r.published.compiled, func(p procedure.Procedure) bool { return p.Kind == c.Kind })
 	if i >= 0 {
 		return &r.published.compiled[i], nil
@@ -293,8 +293,8 @@ func (r *Reader) listPaidStages(tx *gorm.DB, p procedure.Procedure, c projection
 	return stages, db.ErrorOf(result, "read the answers of a case")
 }
 
-// unitsNamed returns a subquery for the codes of the units whose present or former names contain a text.
-func unitsNamed(q *gorm.DB, text string) *gorm.DB {
+// UnitsNamed returns a subquery for the codes of the units whose present or former names contain a text.
+func UnitsNamed(q *gorm.DB, text string) *gorm.DB {
 	names := "lower(name)"
 	if !strings.ContainsFunc(text, func(c rune) bool { return c < utf8.RuneSelf }) { // the rest of the JSON is ASCII
 		names = "name || ' ' || former"

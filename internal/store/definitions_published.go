@@ -155,8 +155,8 @@ func (r *Reader) WithDefinitionText(ctx context.Context, f procedure.Filing) (pr
 	return f, nil
 }
 
-// builtIn returns the built-in procedure of a kind, or an empty one. The caller must not change it.
-func (r *Reader) builtIn(k procedure.Kind) *procedure.Procedure {
+// BuiltInProcedure returns the built-in procedure of a kind, or an empty one. The caller must not change it.
+func (r *Reader) BuiltInProcedure(k procedure.Kind) *procedure.Procedure {
 	for i := range r.published.compiled {
 		if p := &r.published.compiled[i]; p.Kind == k {
 			return p

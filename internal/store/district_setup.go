@@ -42,6 +42,6 @@ func PutDistrictSetup(tx *gorm.DB, district string, setup record.DistrictSetup) 
 	if err != nil {
 		return err
 	}
-	return db.ErrorOf(db.Replace(tx, "id").Create(&settingRow{ID: districtSetupSetting(district), Value: text}),
+	return db.ErrorOf(db.Replace(tx, "id").Create(&SettingRow{ID: districtSetupSetting(district), Value: text}),
 		"save the district's setup")
 }

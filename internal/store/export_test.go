@@ -12,7 +12,7 @@ import (
 
 // WriteThrough tries to write over the connections of the reader.
 func (r *Reader) WriteThrough(ctx context.Context) error {
-	return r.db.Read(ctx).Create(&settingRow{ID: "x", Value: "y"}).Error
+	return r.db.Read(ctx).Create(&SettingRow{ID: "x", Value: "y"}).Error
 }
 
 // CountStatements counts what a store asks its database from now on.

@@ -41,7 +41,7 @@ func FilterCases(q *gorm.DB, s record.Scope, table, unit, text string) *gorm.DB 
 	if text != "" {
 		q = q.Where(
 			"EXISTS (?)",
-			searchCases(
+			SearchCases(
 				db.Fresh(q).Table(projection.CasesTable).Select("1").Where("cases.number = "+table+".number"),
 				text,
 			),

@@ -5,8 +5,8 @@ import (
 	"gongzhi/internal/record"
 )
 
-// withFormerEndCause gives a case the cause of its end, if an earlier release stored that only in its result.
-func withFormerEndCause(c record.Case) record.Case {
+// WithFormerEndCause gives a case the cause of its end, if an earlier release stored that only in its result.
+func WithFormerEndCause(c record.Case) record.Case {
 	cause := procedure.Outcome{State: c.State, Result: c.Result, Cause: c.EndCause}.KnownCause()
 	if cause != c.EndCause {
 		c.EndCause = cause

@@ -87,7 +87,7 @@ func (r *Reader) indicatorQuery(
 		).And(except)
 		return db.UnionAll(answered, r.overdueWithoutAnswer(s, src, q)), nil
 	case indicators.Rows, indicators.States:
-		rows, err := r.registerRowsBefore(r.db.Read(ctx), record.AllEntries, q.District, src.Register, until,
+		rows, err := r.RegisterRowsBefore(r.db.Read(ctx), record.AllEntries, q.District, src.Register, until,
 			inOverseenSubtree(s, "unit", q.Unit))
 		return db.Where(
 			`SELECT row_id AS id, '' AS number, unit, at, CASE WHEN ? IN ('', state) THEN 1 ELSE 0 END AS counts, state AS note
@@ -145,7 +145,7 @@ func (r *Reader) noteSuspectsOf(ctx context.Context, src indicators.Source, q in
 	}
 
 	numbers, err := db.Gather(r.db.Read(ctx), "the suspects of an indicator", db.ScanText,
-		`SELECT case_number FROM faults WHERE `+isSuspicion+` AND EXISTS (SELECT 1 FROM cases
+		`SELECT case_number FROM faults WHERE `+IsSuspicion+` AND EXISTS (SELECT 1 FROM cases
 			WHERE number = faults.case_number AND kind = ? AND district = ? AND started_at < ? AND (open OR changed_at >= ?))`,
 		string(src.Kind), q.District, db.Micros(q.Period.Last().End()), db.Micros(q.Period.First.Start()))
 	for _, number := range numbers {
@@ -243,7 +243,7 @@ func (r *Reader) describeIndicatorRows(
 
 	switch {
 	case way.OfRegister():
-		rows, err := assembleRegisterRows(queryReadableEntries(tx, record.RegisterReader{Scope: scope}), ids)
+		rows, err := AssembleRegisterRows(QueryReadableEntries(tx, record.RegisterReader{Scope: scope}), ids)
 		for i, row := range rows {
 			if row.ID == "" {
 				items[i].Title = titleOutOfScope
@@ -257,9 +257,9 @@ func (r *Reader) describeIndicatorRows(
 			db.Fresh(tx).Table(projection.CasesTable).Where("number IN ?", db.Padded(ids)),
 		)
 		for i, id := range ids {
-			c := withFormerEndCause(cases[id])
+			c := WithFormerEndCause(cases[id])
 			items[i].Title = cmp.Or(c.Title, damage.Title)
-			items[i].Note = cmp.Or(c.EndCause.Title(), r.builtIn(c.Kind).Ending(c.State))
+			items[i].Note = cmp.Or(c.EndCause.Title(), r.BuiltInProcedure(c.Kind).Ending(c.State))
 		}
 		if err != nil {
 			return nil, err

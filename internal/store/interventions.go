@@ -91,7 +91,7 @@ func (s *Store) reportIntervention(tx *gorm.DB, i intervention) error {
 		return err
 	}
 	kase, by := docs[0].Case, i.event.Actor
-	p, err := s.reads.procedureOf(tx, docs[0])
+	p, err := s.reads.ProcedureOfCase(tx, docs[0])
 	if err != nil {
 		return err
 	}

@@ -141,7 +141,7 @@ func (r *Reader) decodeNotices(ctx context.Context, rows []projection.NoticeRow)
 		}
 	}
 
-	kinds, err := r.readKinds(ctx, numbers)
+	kinds, err := r.KindsOfCases(ctx, numbers)
 	if err != nil {
 		return nil, err
 	}
@@ -166,5 +166,5 @@ func (r *Reader) decodeNotices(ctx context.Context, rows []projection.NoticeRow)
 	for i := range list {
 		coded[i] = &list[i]
 	}
-	return list, r.completeLegacyNotices(ctx, coded)
+	return list, r.CompleteLegacyNotices(ctx, coded)
 }

@@ -72,7 +72,7 @@ type outbox struct {
 
 // isProcedureOpenToResidents reports whether c's procedure is one that residents may file, whoever has filed c itself.
 func (o *outbox) isProcedureOpenToResidents(c projection.CaseDoc) (bool, error) {
-	p, err := o.reader.procedureOf(o.tx, c)
+	p, err := o.reader.ProcedureOfCase(o.tx, c)
 	return p != nil && p.Public, err
 }
 
@@ -87,7 +87,7 @@ func readCaseDocs(tx *gorm.DB, numbers []string) ([]projection.CaseDoc, error) {
 // case, corrects it or may begin its work, none for a reminder, and otherwise those already loaded.
 func (r *Reader) caseState(tx *gorm.DB, f *projection.Fold, e procedure.Event) (notify.CaseState, error) {
 	state := notify.CaseState{Case: f.Doc.Case, Settled: f.Proposed}
-	p, err := r.procedureOf(tx, f.Doc)
+	p, err := r.ProcedureOfCase(tx, f.Doc)
 	if err != nil {
 		return state, err
 	}

@@ -58,7 +58,7 @@ func (r *Reader) privateFields(tx *gorm.DB, f procedure.Filing) (fields []string
 	c.Kind = f.Kind
 	c.Version = f.Version
 	c.District = f.District
-	p, err := r.procedureOf(tx, c)
+	p, err := r.ProcedureOfCase(tx, c)
 	if err != nil || p == nil {
 		return nil, false, err
 	}

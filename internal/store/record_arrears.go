@@ -19,7 +19,7 @@ func (o *outbox) noteArrears(f *projection.Fold, appended []procedure.Event) err
 	if !slices.ContainsFunc(appended, namesEarlierDay) {
 		return nil
 	}
-	p, err := o.reader.procedureOf(o.tx, f.Doc)
+	p, err := o.reader.ProcedureOfCase(o.tx, f.Doc)
 	if p == nil || p.Definition == "" || !slices.ContainsFunc(p.Stages, procedure.Stage.CanPay) {
 		return err
 	}

@@ -68,7 +68,7 @@ func (r *Reader) readClosedCase(ctx context.Context, number string) (closedcase.
 		return closedcase.State{}, err
 	}
 	// These two may be newer than the desk. The append then conflicts.
-	doc, err := r.readCaseDoc(ctx, number)
+	doc, err := r.ReadCaseDoc(ctx, number)
 	if err != nil {
 		return closedcase.State{}, err
 	}
@@ -79,7 +79,7 @@ func (r *Reader) readClosedCase(ctx context.Context, number string) (closedcase.
 // ChildrenEndingWith returns the numbers of a case's children, open or closed, that are marked to end if their
 // parent ends early.
 func (r *Reader) ChildrenEndingWith(ctx context.Context, number string) ([]string, error) {
-	of, err := r.readCaseDoc(ctx, number)
+	of, err := r.ReadCaseDoc(ctx, number)
 	var numbers []string
 	for _, o := range of.Children {
 		if o.Ends {
@@ -89,8 +89,8 @@ func (r *Reader) ChildrenEndingWith(ctx context.Context, number string) ([]strin
 	return numbers, err
 }
 
-// readCaseDoc returns the projection of a case, or the zero value if it has none.
-func (r *Reader) readCaseDoc(ctx context.Context, number string) (projection.CaseDoc, error) {
+// ReadCaseDoc returns the projection of a case, or the zero value if it has none.
+func (r *Reader) ReadCaseDoc(ctx context.Context, number string) (projection.CaseDoc, error) {
 	docs, err := db.Bodies[projection.CaseDoc](
 		r.db.Read(ctx).Table(projection.CasesTable).Where("number = ?", number),
 		"the case",

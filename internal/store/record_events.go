@@ -91,15 +91,15 @@ func newEventRow(e procedure.Event) (eventRow, error) {
 // event decodes the row. Its error is a *damage.Error.
 func (r eventRow) event() (procedure.Event, error) {
 	e, err := r.uncheckedEvent()
-	if err == nil && (isBrokenJSON(e.Data) || isBrokenJSON(e.Fields)) {
-		err = fmt.Errorf("event %d: %w", r.Seq, errBrokenJSON)
+	if err == nil && (IsBrokenJSON(e.Data) || IsBrokenJSON(e.Fields)) {
+		err = fmt.Errorf("event %d: %w", r.Seq, ErrBrokenJSON)
 	}
 	return e, damage.Of(r.CaseNumber, err)
 }
 
-var errBrokenJSON = errors.New("not valid JSON")
+var ErrBrokenJSON = errors.New("not valid JSON")
 
-func isBrokenJSON(text []byte) bool { return len(text) > 0 && !json.Valid(text) }
+func IsBrokenJSON(text []byte) bool { return len(text) > 0 && !json.Valid(text) }
 
 // uncheckedEvent is event without a look at the payload and the fields.
 func (r eventRow) uncheckedEvent() (procedure.Event, error) {

@@ -16,7 +16,7 @@ import (
 // Family returns those of a case's parent, children, siblings and reapplications that the scope sees, or
 // nil if it has no links.
 func (r *Reader) Family(ctx context.Context, s record.Scope, number string) (*record.Family, error) {
-	of, err := r.readCaseDoc(ctx, number)
+	of, err := r.ReadCaseDoc(ctx, number)
 	if err != nil {
 		return nil, err
 	}
@@ -34,7 +34,7 @@ func (r *Reader) Family(ctx context.Context, s record.Scope, number string) (*re
 
 	var above projection.CaseDoc
 	if of.Parent != "" {
-		if above, err = r.readCaseDoc(ctx, of.Parent); err != nil {
+		if above, err = r.ReadCaseDoc(ctx, of.Parent); err != nil {
 			return nil, err
 		}
 	}

@@ -17,7 +17,7 @@ import (
 // The feed lists the events of all cases in one global order. Pages that update live, API clients and webhook
 // subscriptions read it to learn what has changed.
 
-type changeRow struct {
+type ChangeRow struct {
 	ID         int64 `gorm:"primaryKey;autoIncrement:false"`
 	CaseNumber string
 	Seq        int64
@@ -26,9 +26,9 @@ type changeRow struct {
 	Tag        string
 }
 
-func (changeRow) TableName() string { return "changes" }
+func (ChangeRow) TableName() string { return "changes" }
 
-func (r changeRow) change() (record.Change, error) {
+func (r ChangeRow) change() (record.Change, error) {
 	return record.Change{
 		ID:   r.ID,
 		Case: r.CaseNumber,
@@ -104,7 +104,7 @@ func (s *Store) Changes(ctx context.Context, after int64, limit int) ([]record.C
 	if err := s.updateFeedIfWritable(ctx); err != nil {
 		return nil, err
 	}
-	return db.List(s.db.Read(ctx).Where("id > ?", after).Order("id").Limit(limit), "the feed", changeRow.change)
+	return db.List(s.db.Read(ctx).Where("id > ?", after).Order("id").Limit(limit), "the feed", ChangeRow.change)
 }
 
 // LastChange numbers the pending changes, and returns the position of the newest change, where a new reader begins; 0
@@ -130,7 +130,7 @@ func (r *Reader) VisibleChanges(
 	if number != "" {
 		q = q.Where("case_number = ?", number)
 	}
-	return db.List(q.Order("id").Limit(limit), "the feed", changeRow.change)
+	return db.List(q.Order("id").Limit(limit), "the feed", ChangeRow.change)
 }
 
 // VisibleReminders is VisibleChanges for the reminders, each with its task.

@@ -137,7 +137,10 @@ func readStoredFiling(tx *gorm.DB, number string) (storedFiling, error) {
 
 // errNoFiling returns the error for a number without a filing: CodeCase, and a *damage.Error too if the case exists.
 func errNoFiling(tx *gorm.DB, number string) error {
-	_, exists, err := db.Optional[projection.CaseRow](db.Fresh(tx).Select("number").Where("number = ?", number), "the case")
+	_, exists, err := db.Optional[projection.CaseRow](
+		db.Fresh(tx).Select("number").Where("number = ?", number),
+		"the case",
+	)
 	if exists {
 		return damage.Of(number, db.NotFound(CodeCase, "申请内容已丢失"))
 	}
@@ -147,8 +150,8 @@ func errNoFiling(tx *gorm.DB, number string) error {
 // decodeFiling returns the filed form, decrypted, and the ids of its files.
 func (r *Reader) decodeFiling(row storedFiling) (form []byte, files []string, err error) {
 	files, err = db.Decode[[]string](row.Files)
-	if err == nil && isBrokenJSON([]byte(row.Form)) {
-		err = errBrokenJSON
+	if err == nil && IsBrokenJSON([]byte(row.Form)) {
+		err = ErrBrokenJSON
 	}
 	if err != nil {
 		return nil, nil, damage.Of(row.CaseNumber, fmt.Errorf("the filing: %w", err))

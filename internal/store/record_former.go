@@ -14,9 +14,9 @@ import (
 // The first releases recorded notices and waits without a type. This file infers the type of those old records, from a
 // notice's title or from the party that was waited for. No other code infers it.
 
-// completeLegacyNotices fills in the type, minimum display period and legal basis of notices that were
+// CompleteLegacyNotices fills in the type, minimum display period and legal basis of notices that were
 // recorded without them.
-func (r *Reader) completeLegacyNotices(ctx context.Context, notices []*record.Notice) error {
+func (r *Reader) CompleteLegacyNotices(ctx context.Context, notices []*record.Notice) error {
 	former := func(n *record.Notice) bool { return n.What == "" && n.Until != "" && n.Case != "" }
 	var numbers []string
 	for _, n := range notices {

@@ -65,8 +65,8 @@ func storeInputs(script *db.Script, parts []newEvents) error {
 // the case has sent.
 const inputsDays = 365
 
-// eraseInputs deletes the workflow inputs of closed cases that have not changed for inputsDays.
-func (s *Store) eraseInputs(ctx context.Context, now time.Time) error {
+// EraseInputs deletes the workflow inputs of closed cases that have not changed for inputsDays.
+func (s *Store) EraseInputs(ctx context.Context, now time.Time) error {
 	result := s.db.Write(ctx).Exec(
 		"DELETE FROM case_inputs WHERE case_number IN (SELECT number FROM cases WHERE NOT open AND changed_at < ?)",
 		db.Micros(now.AddDate(0, 0, -inputsDays)),

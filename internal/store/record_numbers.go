@@ -11,7 +11,7 @@ import (
 	"gongzhi/internal/store/db"
 )
 
-func caseNumber(district, prefix string, year int, n int64) string {
+func FormatCaseNumber(district, prefix string, year int, n int64) string {
 	return fmt.Sprintf("%s-%s-%d-%03d", district, prefix, year, n)
 }
 
@@ -19,11 +19,11 @@ func caseNumber(district, prefix string, year int, n int64) string {
 // rolled back with it. A new counter begins after the numbers that restores have skipped, because the lost data
 // may have used them.
 func NextCounterValue(tx *gorm.DB, district, prefix string, year int) (int64, error) {
-	return advanceCounter(tx, district, prefix, year, 1)
+	return AdvanceCounter(tx, district, prefix, year, 1)
 }
 
-// advanceCounter creates a counter if it is new, locks it, adds step to it and returns its value.
-func advanceCounter(tx *gorm.DB, district, prefix string, year int, step int64) (int64, error) {
+// AdvanceCounter creates a counter if it is new, locks it, adds step to it and returns its value.
+func AdvanceCounter(tx *gorm.DB, district, prefix string, year int, step int64) (int64, error) {
 	var n int64
 	result := tx.Raw(`INSERT INTO counters (district, prefix, year, n)
 		VALUES (?, ?, ?, CAST(? AS BIGINT) + (SELECT COALESCE(sum(skipped), 0) FROM restores WHERE last_year >= ?))

@@ -97,7 +97,7 @@ func (o *outbox) noteDoubtsOfCommand(f *projection.Fold, e procedure.Event, paid
 // noteUnapprovedAdvance notes a case that has paid before its approval, and ends without it. The head of the
 // paying unit is told.
 func (o *outbox) noteUnapprovedAdvance(f *projection.Fold, e procedure.Event, appended []procedure.Event) error {
-	p, err := o.reader.procedureOf(o.tx, f.Doc)
+	p, err := o.reader.ProcedureOfCase(o.tx, f.Doc)
 	if p == nil || p.Definition == "" || f.Doc.State == procedure.Completed { // only a definition can pay first
 		return err
 	}
@@ -143,7 +143,7 @@ func (o *outbox) notePaidAfterEnd(f *projection.Fold, appended []procedure.Event
 		return nil
 	}
 
-	p, err := o.reader.procedureOf(o.tx, f.Doc)
+	p, err := o.reader.ProcedureOfCase(o.tx, f.Doc)
 	hasEnd := func(s procedure.Stage) bool { return s.Pays != nil && len(s.Pays.Until) > 0 }
 	if p == nil || !slices.ContainsFunc(p.Stages, hasEnd) {
 		return err
@@ -226,7 +226,12 @@ func findUnapprovedAdvance(
 
 // addWarnedPayment stores the payment of a task with the reason of warned. Its source is e, unless warned has one.
 func (o *outbox) addWarnedPayment(
-	f *projection.Fold, e procedure.Event, paid record.Task, warned record.WarnedPayment, remark string, told []procedure.Holder,
+	f *projection.Fold,
+	e procedure.Event,
+	paid record.Task,
+	warned record.WarnedPayment,
+	remark string,
+	told []procedure.Holder,
 ) error {
 	state, err := o.reader.caseState(o.tx, f, e)
 	if err != nil {

@@ -47,7 +47,7 @@ func (s *Store) completeRegisterEntry(tx *gorm.DB, e *procedure.Event, before []
 	}
 
 	if number := documentNumber(form[p.KeyField]); number != "" {
-		digest, err := s.keyDigester(tx, p.Register)
+		digest, err := s.KeyDigester(tx, p.Register)
 		if err != nil {
 			return err
 		}
@@ -105,12 +105,12 @@ func documentNumber(value json.RawMessage) string {
 	if json.Unmarshal(value, &text) != nil {
 		return ""
 	}
-	return normalizeDocumentNumber(text)
+	return NormalizeDocumentNumber(text)
 }
 
-// normalizeDocumentNumber returns a credit code or a document number in the form in which it is compared, or ""
+// NormalizeDocumentNumber returns a credit code or a document number in the form in which it is compared, or ""
 // if it is neither.
-func normalizeDocumentNumber(text string) string {
+func NormalizeDocumentNumber(text string) string {
 	if code, valid := identity.CreditCode(text); valid {
 		return code
 	}
@@ -121,9 +121,9 @@ func normalizeDocumentNumber(text string) string {
 	return n.Hidden()
 }
 
-// keyDigester returns a function that digests a document number for one register. It uses the installation's first
+// KeyDigester returns a function that digests a document number for one register. It uses the installation's first
 // secret, so a rotation does not split rows.
-func (s *Store) keyDigester(tx *gorm.DB, register string) (func(number string) json.RawMessage, error) {
+func (s *Store) KeyDigester(tx *gorm.DB, register string) (func(number string) json.RawMessage, error) {
 	secret, err := s.safe.Secret(tx, "")
 	if err != nil {
 		return nil, fmt.Errorf("the key of a register's row: %w", err)
@@ -145,5 +145,9 @@ func (s *Store) UpgradeRegisters(ctx context.Context) error {
 	if err != nil {
 		return fmt.Errorf("look for register entries without readers: %w", err)
 	}
-	return s.refoldInBatches(ctx, numbers, func(tx *gorm.DB, w projection.Rows) error { return projection.SaveEntries(tx, w.Entries) })
+	return s.refoldInBatches(
+		ctx,
+		numbers,
+		func(tx *gorm.DB, w projection.Rows) error { return projection.SaveEntries(tx, w.Entries) },
+	)
 }

@@ -92,7 +92,7 @@ func numberCase(tx *gorm.DB, c *record.Command, prefix string) error {
 		return err
 	}
 	filing := *c.Filing
-	filing.Case, filing.Command = caseNumber(filing.District, prefix, year, n), c.ID
+	filing.Case, filing.Command = FormatCaseNumber(filing.District, prefix, year, n), c.ID
 	c.Case, c.Filing = filing.Case, &filing
 	return nil
 }

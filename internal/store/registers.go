@@ -26,9 +26,9 @@ var _ procedure.Registers = (*Reader)(nil)
 // entryOrder is the order in which entries take effect. It is total, so that a rebuild does not change it.
 const entryOrder = "at, case_number, seq"
 
-// registerRowsBefore is the query for a register's rows as of a moment: row_id, unit, at (of the last entry) and state.
+// RegisterRowsBefore is the query for a register's rows as of a moment: row_id, unit, at (of the last entry) and state.
 // units is a condition on «unit». Only the entries that the reader may read count.
-func (r *Reader) registerRowsBefore(
+func (r *Reader) RegisterRowsBefore(
 	tx *gorm.DB, reader record.RegisterReader, district, register string, moment int64, units db.Condition,
 ) (db.Condition, error) {
 	returned, err := r.returnedCasesBefore(tx, district, moment)
@@ -59,7 +59,7 @@ func (r *Reader) Registers(
 		Register string
 		N        int
 	}
-	entries := func() *gorm.DB { return queryReadableEntries(r.db.Read(ctx), reader).Where("district = ?", district) }
+	entries := func() *gorm.DB { return QueryReadableEntries(r.db.Read(ctx), reader).Where("district = ?", district) }
 
 	err := entries().Select("register, heads, state").
 		Group("register, heads, state").
@@ -131,7 +131,7 @@ func (r *Reader) filterRegisterRows(tx *gorm.DB, f record.RegisterFilter) (*gorm
 	if f.ID != "" {
 		chosen = chosen.And(db.Where("row_id = ?", f.ID))
 	}
-	rows, err := r.registerRowsBefore(tx, f.Reader, f.District, f.Register, db.Never, chosen)
+	rows, err := r.RegisterRowsBefore(tx, f.Reader, f.District, f.Register, db.Never, chosen)
 	if err != nil {
 		return nil, err
 	}
@@ -141,7 +141,7 @@ func (r *Reader) filterRegisterRows(tx *gorm.DB, f record.RegisterFilter) (*gorm
 		q = q.Where("state = ?", f.State)
 	}
 	if text := record.NormalizeName(f.Text); text != "" {
-		having := queryReadableEntries(tx, f.Reader).Select("row_id").
+		having := QueryReadableEntries(tx, f.Reader).Select("row_id").
 			Where("district = ? AND register = ?", f.District, f.Register)
 		q = q.Where("row_id IN (?)", db.Containing(having, "search", text))
 	}
@@ -164,7 +164,7 @@ func (r *Reader) WholeRegister(ctx context.Context, f record.RegisterFilter) ([]
 
 	var all []record.RegisterRow
 	for piece := range db.Pieces(ids) {
-		rows, err := assembleRegisterRows(queryReadableEntries(tx, f.Reader), piece)
+		rows, err := AssembleRegisterRows(QueryReadableEntries(tx, f.Reader), piece)
 		if err != nil {
 			return nil, err
 		}
@@ -203,7 +203,7 @@ func (r *Reader) RegisterRows(
 		func(e projection.RegisterEntryRow) (int64, string) { return e.At, e.RowID },
 	)
 	ids := db.Map(found, func(e projection.RegisterEntryRow) string { return e.RowID })
-	if page.Items, err = assembleRegisterRows(queryReadableEntries(tx, f.Reader), ids); err != nil {
+	if page.Items, err = AssembleRegisterRows(QueryReadableEntries(tx, f.Reader), ids); err != nil {
 		return page, err
 	}
 
@@ -213,9 +213,9 @@ func (r *Reader) RegisterRows(
 	return page, fillCaseTitles(tx, s, ids, page.Items)
 }
 
-// assembleRegisterRows builds the rows with some ids, in that order, from the entries of a query. A row
+// AssembleRegisterRows builds the rows with some ids, in that order, from the entries of a query. A row
 // without entries is zero.
-func assembleRegisterRows(q *gorm.DB, ids []string) ([]record.RegisterRow, error) {
+func AssembleRegisterRows(q *gorm.DB, ids []string) ([]record.RegisterRow, error) {
 	if len(ids) == 0 {
 		return nil, nil
 	}
@@ -302,7 +302,7 @@ func (r *Reader) RegisterNames(
 // namedEntries starts a query of the readable entries that are grouped into rows by their name, and not by a
 // key (see rowKey).
 func namedEntries(tx *gorm.DB, reader record.RegisterReader) *gorm.DB {
-	return queryReadableEntries(tx, reader).Where("row_key = ''")
+	return QueryReadableEntries(tx, reader).Where("row_key = ''")
 }
 
 // newestEntry returns unit's newest readable entry with nameID, or else the district's newest, or else the zero value.
@@ -336,7 +336,7 @@ func (r *Reader) Registered(
 		return nil, err
 	}
 
-	rows, err := assembleRegisterRows(queryReadableEntries(tx, reader), []string{e.RowID})
+	rows, err := AssembleRegisterRows(QueryReadableEntries(tx, reader), []string{e.RowID})
 	if err != nil {
 		return nil, err
 	}

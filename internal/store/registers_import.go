@@ -80,10 +80,10 @@ func readableImports(s record.Scope, table string) db.Condition {
 func (s *Store) newKeyAdder(
 	tx *gorm.DB, p procedure.Registered,
 ) (func(record.ImportedRow) map[string]json.RawMessage, error) {
-	digest, err := s.keyDigester(tx, p.Register)
+	digest, err := s.KeyDigester(tx, p.Register)
 	return func(row record.ImportedRow) map[string]json.RawMessage {
 		values := maps.Clone(row.Values)
-		if number := normalizeDocumentNumber(row.Number); number != "" {
+		if number := NormalizeDocumentNumber(row.Number); number != "" {
 			values[projection.KeyMember] = digest(number)
 		}
 		return values

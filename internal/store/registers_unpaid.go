@@ -41,7 +41,7 @@ func (r *Reader) returnedCasesBefore(tx *gorm.DB, district string, moment int64)
 		if c.District != district || c.State.Open() || !isReturned[c.Number] {
 			continue
 		}
-		p, err := r.procedureOf(db.Fresh(tx), c)
+		p, err := r.ProcedureOfCase(db.Fresh(tx), c)
 		if err != nil {
 			return nil, err
 		}

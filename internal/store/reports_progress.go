@@ -27,7 +27,7 @@ import (
 func (r *Reader) CaseHeads(
 	ctx context.Context, s record.Scope, kind procedure.Kind, since time.Time,
 ) ([]record.CaseHead, error) {
-	const columns = "SELECT number, (SELECT hash FROM chains WHERE case_number = cases.number), " + isSettled + " FROM "
+	const columns = "SELECT number, (SELECT hash FROM chains WHERE case_number = cases.number), " + IsSettled + " FROM "
 	visible := visibility.To(s, projection.CasesTable, "number")
 	open := db.Where(
 		columns+projection.CasesTable+r.db.IndexedBy("cases_open_kind")+" WHERE open = TRUE AND kind = ?",
@@ -90,7 +90,7 @@ func (p progressReader) readCases(numbers []string) (amendments []db.Condition, 
 		if err := rows.Scan(&number, &body); err != nil {
 			return err
 		}
-		c, caseErr := p.decodeCase(number, body, unittable.Row{})
+		c, caseErr := p.DecodeCase(number, body, unittable.Row{})
 		doc, docErr := db.Decode[struct{ Amended []int64 }](body)
 		isDamaged := caseErr != nil || docErr != nil
 		if isDamaged {
@@ -109,8 +109,8 @@ func (p progressReader) readCases(numbers []string) (amendments []db.Condition, 
 // readForms sets each case's form to the filed one, and then to the last amended one.
 func (p progressReader) readForms(numbers []string, amendments []db.Condition) error {
 	setForm := func(c *record.CaseProgress, form string) error {
-		if c.Form = json.RawMessage(form); isBrokenJSON(c.Form) {
-			return errBrokenJSON
+		if c.Form = json.RawMessage(form); IsBrokenJSON(c.Form) {
+			return ErrBrokenJSON
 		}
 		return nil
 	}

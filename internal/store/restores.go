@@ -45,7 +45,7 @@ func (r restoreRow) restore() *record.Restore {
 func (s *Store) RecordRestore(ctx context.Context, backedUp, now time.Time) (restore *record.Restore, err error) {
 	err = s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		// or the next start would record it again
-		if err := tx.Delete(&settingRow{ID: instanceSetting}).Error; err != nil {
+		if err := tx.Delete(&SettingRow{ID: instanceSetting}).Error; err != nil {
 			return fmt.Errorf("forget the database instance: %w", err)
 		}
 		restore, err = advanceCountersAndMarkRestore(tx, backedUp, now, 0)
@@ -94,7 +94,7 @@ func advanceCountersAndMarkRestore(
 	if err := tx.Exec("UPDATE feed SET last = ? WHERE id = 1", row.Place).Error; err != nil {
 		return nil, fmt.Errorf("advance the feed: %w", err)
 	}
-	if err := tx.Create(&changeRow{ID: row.Place, Type: string(record.Restored), At: row.At}).Error; err != nil {
+	if err := tx.Create(&ChangeRow{ID: row.Place, Type: string(record.Restored), At: row.At}).Error; err != nil {
 		return nil, fmt.Errorf("write the feed: %w", err)
 	}
 	if err := tx.Create(&row).Error; err != nil {

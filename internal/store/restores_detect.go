@@ -70,17 +70,17 @@ func detectRestore(session *gorm.DB, now time.Time) (restore *record.Restore, er
 		return nil, err
 	}
 
-	kept, known, err := db.Optional[settingRow](session.Where("id = ?", instanceSetting), "the database instance")
+	kept, known, err := db.Optional[SettingRow](session.Where("id = ?", instanceSetting), "the database instance")
 	if err != nil || kept.Value == instance {
 		return nil, err
 	}
 	if !known {
-		noted := db.Once(session, "id").Create(&settingRow{ID: instanceSetting, Value: instance})
+		noted := db.Once(session, "id").Create(&SettingRow{ID: instanceSetting, Value: instance})
 		return nil, db.ErrorOf(noted, "note the database instance")
 	}
 
 	err = session.Transaction(func(tx *gorm.DB) error {
-		changed := tx.Model(&settingRow{}).Where("id = ? AND value = ?", instanceSetting, kept.Value).
+		changed := tx.Model(&SettingRow{}).Where("id = ? AND value = ?", instanceSetting, kept.Value).
 			Update("value", instance)
 		if changed.Error != nil || changed.RowsAffected == 0 { // no row: another program was first
 			return db.ErrorOf(changed, "note the database instance")

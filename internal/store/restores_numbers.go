@@ -99,7 +99,7 @@ func (s *Store) StateLastNumbers(ctx context.Context, prefixes, numbers []string
 // stateLastSerial sets the counter of a series, and returns where the series stood before.
 func stateLastSerial(tx *gorm.DB, restore restoreRow, series caseSeries, serial int64) (Numbering, error) {
 	// The lock makes a concurrent filing either visible below, or wait for the new counter.
-	if _, err := advanceCounter(tx, series.district, series.prefix, series.year, 0); err != nil {
+	if _, err := AdvanceCounter(tx, series.district, series.prefix, series.year, 0); err != nil {
 		return Numbering{}, err
 	}
 
@@ -112,7 +112,7 @@ func stateLastSerial(tx *gorm.DB, restore restoreRow, series caseSeries, serial 
 			series.number(state.known), series.number(serial))
 	}
 
-	err = db.Once(tx, "id").Create(&settingRow{ID: state.setting, Value: strconv.FormatInt(state.known, 10)}).Error
+	err = db.Once(tx, "id").Create(&SettingRow{ID: state.setting, Value: strconv.FormatInt(state.known, 10)}).Error
 	if err != nil {
 		return Numbering{}, fmt.Errorf("keep the restored number: %w", err)
 	}
@@ -202,7 +202,7 @@ type caseSeries struct {
 }
 
 func (s caseSeries) number(serial int64) string {
-	return caseNumber(s.district, s.prefix, s.year, serial)
+	return FormatCaseNumber(s.district, s.prefix, s.year, serial)
 }
 
 // parseCaseNumber splits a case number. It returns zero values for a text that is not a number as the

@@ -18,10 +18,10 @@ import (
 	"gongzhi/internal/store/jsonlike"
 )
 
-// eraseOldDrafts deletes the drafts, preparations, their unattached files and the claims of filed drafts once older
+// EraseOldDrafts deletes the drafts, preparations, their unattached files and the claims of filed drafts once older
 // than periods.Private days plus the grace period. A period of 0 keeps all. It skips drafts and preparations about a
 // case, which go with its private fields.
-func (s *Store) eraseOldDrafts(ctx context.Context, periods personal.Periods, now time.Time) error {
+func (s *Store) EraseOldDrafts(ctx context.Context, periods personal.Periods, now time.Time) error {
 	if periods.Private == 0 {
 		return nil
 	}

@@ -20,7 +20,7 @@ import (
 // It may run concurrently.
 func (s *Store) EraseExpired(ctx context.Context, periods personal.Periods, now time.Time) error {
 	today := calendar.DateOf(now)
-	errs := []error{s.eraseOldDrafts(ctx, periods, now), s.eraseInputs(ctx, now)}
+	errs := []error{s.EraseOldDrafts(ctx, periods, now), s.EraseInputs(ctx, now)}
 	for _, part := range rollParts {
 		var ended int64 // the retention period is over for cases that ended before this
 		if days := periods.Days(part); days > 0 {

@@ -26,8 +26,8 @@ type settlementRow struct {
 
 func (settlementRow) TableName() string { return "settlements" }
 
-// isSettled selects the cases that have a settlement which stands.
-const isSettled = "EXISTS (SELECT 1 FROM settlements WHERE settlements.case_number = cases.number " +
+// IsSettled selects the cases that have a settlement which stands.
+const IsSettled = "EXISTS (SELECT 1 FROM settlements WHERE settlements.case_number = cases.number " +
 	"AND settlements.body NOT LIKE " + jsonlike.SettlementDisputed + ")"
 
 // UnsettledCases returns the withdrawn and terminated cases of some kinds that are not settled, and are neither
@@ -40,7 +40,7 @@ func (r *Reader) UnsettledCases(ctx context.Context, kinds []procedure.Kind, uni
 	table := projection.CasesTable + r.db.IndexedBy("cases_may_owe") // SQLite would read all cases of the units
 	q := r.db.Read(ctx).Table(table).
 		Where("state IN ('withdrawn', 'cancelled', 'terminated') AND debtless_at <> changed_at AND kind IN ?", kinds).
-		Where("NOT " + isSettled).
+		Where("NOT " + IsSettled).
 		Where("NOT " + IsGivenUp)
 	if units != nil {
 		q = q.Where("unit IN ?", units)

@@ -11,7 +11,7 @@ import (
 // This file stores "warned payments": payments that went ahead despite a warning, and advances whose case ended without
 // an approval.
 
-const warnedPaymentsTable = "warned_payments"
+const WarnedPaymentsTable = "warned_payments"
 
 type warnedPaymentRow struct {
 	Source     string `gorm:"primaryKey"`
@@ -20,7 +20,7 @@ type warnedPaymentRow struct {
 	Body       string
 }
 
-func (warnedPaymentRow) TableName() string { return warnedPaymentsTable }
+func (warnedPaymentRow) TableName() string { return WarnedPaymentsTable }
 
 // SaveWarnedPayment stores a warned payment once, in the transaction that records the payment.
 func SaveWarnedPayment(tx *gorm.DB, p record.WarnedPayment) error {

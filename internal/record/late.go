@@ -7,7 +7,7 @@ import (
 	"gongzhi/internal/procedure"
 )
 
-// LateWork is a task that makes its case late (超期). internal/store/cases_late.go has the definition.
+// LateWork is a task that makes its case late (超期). internal/store/querystore/late.go has the definition.
 type LateWork struct {
 	Case string
 	Task string

@@ -14,6 +14,7 @@ import (
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store"
+	"gongzhi/internal/store/restorestore"
 	"gongzhi/internal/store/stores"
 	"gongzhi/internal/store/storetest"
 	"gongzhi/test/pgtest"
@@ -73,7 +74,7 @@ func testStatedNumbers(t *testing.T, b storetest.Bundle) {
 	}
 	all, err := b.NumberingsAfterRestore(ctx, prefixes)
 	require.NoError(t, err)
-	require.Contains(t, all, store.Numbering{
+	require.Contains(t, all, restorestore.Numbering{
 		Prefix: "BJ",
 		Known:  "XW-BJ-2026-000",
 		Next:   "XW-BJ-2026-1001",

@@ -14,7 +14,7 @@ import (
 	"gongzhi/internal/platform/each"
 	"gongzhi/internal/procedure/catalog"
 	"gongzhi/internal/slicex"
-	"gongzhi/internal/store"
+	"gongzhi/internal/store/restorestore"
 	"gongzhi/internal/store/stores"
 )
 
@@ -63,7 +63,7 @@ func stateLastNumbers(ctx context.Context, s *stores.Store, numbers []string, wa
 	}
 
 	prefixes := slices.Sorted(maps.Keys(names))
-	describe := func(n store.Numbering) string {
+	describe := func(n restorestore.Numbering) string {
 		return fmt.Sprintf("数据里编到 %s，下一件是 %s（%s）", n.Known, n.Next, strings.Join(names[n.Prefix], "、"))
 	}
 	if len(numbers) == 0 {

@@ -35,7 +35,7 @@ func (r *Reader) PollPage(
 		return page, err
 	}
 
-	cases, err := r.core.CasesByNumber(ctx, numbers)
+	cases, err := r.cases.CasesByNumber(ctx, numbers)
 	if err != nil {
 		return page, err
 	}

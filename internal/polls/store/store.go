@@ -12,6 +12,7 @@ import (
 	"gongzhi/internal/polls/ballot"
 	core "gongzhi/internal/store"
 	"gongzhi/internal/store/db"
+	"gongzhi/internal/store/querystore"
 	"gongzhi/internal/store/rolls"
 )
 
@@ -26,7 +27,7 @@ type Store struct {
 // Reader has the methods that only read.
 type Reader struct {
 	db      *db.Reader
-	core    *core.Reader
+	cases   *querystore.Reader
 	rolls   *rolls.Safe
 	lookups *groupcommit.Writer[*codeLookup]
 }
@@ -40,7 +41,12 @@ type Writer struct {
 
 // NewReader returns a Reader of polls that shares the database connections of the core store's reader r.
 func NewReader(r *core.Reader) *Reader {
-	return &Reader{db: r.ReadDB(), core: r, rolls: r.Rolls(), lookups: newCodeLookups(r.ReadDB())}
+	return &Reader{
+		db:      r.ReadDB(),
+		cases:   querystore.NewReader(r),
+		rolls:   r.Rolls(),
+		lookups: newCodeLookups(r.ReadDB()),
+	}
 }
 
 // New returns the store on the core's database, and registers its personal data and voters with the core.

@@ -80,7 +80,7 @@ func (s *Store) QueueDigests(
 // Such a task is listed if it is still open after it was marked overdue (its "red card"), because a workflow may open a
 // stage on other terms than it declares. Damaged cases are left out; the sweep reports them.
 func (r *Reader) fillDigestItems(ctx context.Context, m *notify.DigestInput, duties []awaited.Duty) (err error) {
-	if m.Items, err = r.core.AwaitedBy(ctx, calendar.DateOf(m.Now)); each.IgnoreBadItems(err) != nil {
+	if m.Items, err = r.awaited.AwaitedBy(ctx, calendar.DateOf(m.Now)); each.IgnoreBadItems(err) != nil {
 		return err
 	}
 

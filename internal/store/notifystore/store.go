@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"gongzhi/internal/store"
+	"gongzhi/internal/store/awaitedstore"
 	"gongzhi/internal/store/db"
 	"gongzhi/internal/store/peoplestore"
 	"gongzhi/internal/store/rolls"
@@ -15,9 +16,10 @@ import (
 
 // Reader has the methods that only read.
 type Reader struct {
-	db     *db.Reader
-	core   *store.Reader
-	people *peoplestore.Reader
+	db      *db.Reader
+	core    *store.Reader
+	people  *peoplestore.Reader
+	awaited *awaitedstore.Reader
 }
 
 // Store reads and writes.
@@ -31,7 +33,9 @@ type Store struct {
 
 // New returns the store on the core's database, and registers its encrypted columns with the core.
 func New(core *store.Store, people *peoplestore.Reader) *Store {
-	s := &Store{Reader: &Reader{db: core.ReadDB(), core: core.Reader(), people: people}, db: core.DB(), core: core}
+	r := &Reader{db: core.ReadDB(), core: core.Reader(), people: people, awaited: awaitedstore.NewReader(core.Reader())}
+	s := &Store{Reader: r, db: core.DB(), core: core}
+
 	core.RegisterPersonal("notifications", store.Personal{
 		SealPlain: s.encryptPlainChoices,
 		Sealed: []rolls.Column{

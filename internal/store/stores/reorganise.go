@@ -10,8 +10,11 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/internal/store"
 	"gongzhi/internal/store/documentstore"
+	"gongzhi/internal/store/liststore"
 	"gongzhi/internal/store/opsstore"
 	"gongzhi/internal/store/peoplestore"
+	"gongzhi/internal/store/querystore"
+	"gongzhi/internal/store/registerstore"
 	"gongzhi/internal/store/systemstore"
 )
 
@@ -56,16 +59,25 @@ func (s *Store) Reorganise(ctx context.Context, r record.Reorganisation) (record
 // effects are shown.
 func (s *Store) reorganisationSteps(o *store.Reorganiser) []func(*store.Reorganiser) error {
 	steps := []func(*store.Reorganiser) error{
-		store.DescribeUnits, store.DescribeCases, store.MoveRegisters, opsstore.MoveProposalsAndBatches,
+		store.DescribeUnits, store.DescribeCases, registerstore.MoveRegisters, opsstore.MoveProposalsAndBatches,
 		peoplestore.MoveTrust,
 	}
 	switch {
 	case o.Merge:
 		steps = append(steps, store.DescribeOwnCases, peoplestore.MergePosts, systemstore.MergeServices)
 	case o.Before[o.Unit].IsStandaloneStreet():
-		steps = append(steps, store.DescribeDepartments, store.JoinDefinitions, s.WithdrawRules, store.JoinRules,
-			store.JoinList, store.JoinIndicators, documentstore.JoinDocumentTemplates, peoplestore.JoinCustomPosts,
-			peoplestore.JoinPosts)
+		steps = append(
+			steps,
+			store.DescribeDepartments,
+			store.JoinDefinitions,
+			s.WithdrawRules,
+			store.JoinRules,
+			liststore.JoinList,
+			querystore.JoinIndicators,
+			documentstore.JoinDocumentTemplates,
+			peoplestore.JoinCustomPosts,
+			peoplestore.JoinPosts,
+		)
 	case o.Before[o.Unit].District != o.After[o.Unit].District:
 		steps = append(steps, store.DescribeNewDistrict)
 	}

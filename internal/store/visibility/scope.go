@@ -1,8 +1,7 @@
 // Package visibility says who sees a case. It turns a record.Scope into SQL conditions on the projections,
 // and runs no query.
 //
-// scope.go has the cases that a scope sees, deputy.go those that it sees as a deputy, hidden.go those that are hidden
-// from it, and owners.go the cases, tasks and copies that are its own.
+// Begin with [To].
 package visibility
 
 import (

@@ -1,0 +1,24 @@
+// Package paymentstore finds the cases that pay or still owe money, and stores the settlements of those that ended
+// early. Begin with [Reader.PayingCases].
+package paymentstore
+
+import (
+	"gongzhi/internal/store"
+	"gongzhi/internal/store/db"
+)
+
+// Reader has the methods that only read.
+type Reader struct {
+	db *db.Reader
+}
+
+// Store reads and writes.
+type Store struct {
+	*Reader
+	db *db.DB
+}
+
+// New returns the store on the core's database.
+func New(core *store.Store) *Store {
+	return &Store{Reader: &Reader{db: core.ReadDB()}, db: core.DB()}
+}

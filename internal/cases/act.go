@@ -84,7 +84,7 @@ func (s *Service) attemptOnTask(
 
 	// A repeated transfer must not renew a naming that has been ended since.
 	if prepared.clerks != nil {
-		if result, err := s.replayStoredCommand(ctx, call); result != nil || err != nil {
+		if result, err := s.ReplayStoredCommand(ctx, call); result != nil || err != nil {
 			return result, err
 		}
 	}
@@ -145,7 +145,7 @@ func (s *Service) ValidateInput(ctx context.Context, action Action, entered Inpu
 		}
 	}
 
-	files, err := s.usableFilesInCase(ctx, entered.Files, number)
+	files, err := s.UsableFilesInCase(ctx, entered.Files, number)
 	if err != nil {
 		return err
 	}

@@ -77,7 +77,7 @@ func (loaded Loaded) beginCaseCommand(sent CaseAction) procedure.Command {
 		command.Actor = loaded.amendmentActor(sent.Stage)
 		command.Stage = sent.Stage
 	case procedure.ActCloseReview:
-		command.Actor, _ = loaded.secretaryActor()
+		command.Actor, _ = loaded.SecretaryActor()
 		if sent.isAfterMeeting {
 			command.Ground = procedure.GroundMeetingHeld
 		}

@@ -15,7 +15,7 @@ import (
 // ReadCopy marks a copy as read (已阅). A copy is a case that was sent to somebody for information only, like the CC
 // of a mail. Its id has the form number.seq, like that of a task.
 func (s *Service) ReadCopy(ctx context.Context, call idempotency.Call, id string) (*ActionResult, error) {
-	if result, err := s.replayStoredCommand(ctx, call); result != nil || err != nil {
+	if result, err := s.ReplayStoredCommand(ctx, call); result != nil || err != nil {
 		return result, err
 	}
 

@@ -93,7 +93,7 @@ func (s *Service) loadTaskForCheck(ctx context.Context, task string, form json.R
 		loaded.Who = signer
 	}
 
-	if no := loaded.requireHolder(t); no != nil {
+	if no := loaded.RequireHolder(t); no != nil {
 		return checkedTask{}, no
 	}
 	return checkedTask{loaded: loaded, task: t, form: form, hidden: hidden}, nil

@@ -27,9 +27,9 @@ const SendBudget = 5 * time.Second
 // relay has taken over.
 const backgroundTimeout = time.Minute
 
-// replayStoredCommand returns the result of the command stored under the call's idempotency key, or nil if there is
+// ReplayStoredCommand returns the result of the command stored under the call's idempotency key, or nil if there is
 // none. A pending command is sent again. It ignores the case's state, which the first request has changed.
-func (s *Service) replayStoredCommand(ctx context.Context, call idempotency.Call) (*ActionResult, error) {
+func (s *Service) ReplayStoredCommand(ctx context.Context, call idempotency.Call) (*ActionResult, error) {
 	stored, err := s.storedCommand(ctx, call)
 	if stored == nil || err != nil {
 		return nil, err
@@ -43,7 +43,7 @@ func (s *Service) replayStoredCommand(ctx context.Context, call idempotency.Call
 func (s *Service) RefuseOrReplay(
 	ctx context.Context, call idempotency.Call, a Prepared, why error,
 ) (*ActionResult, error) {
-	if out, err := s.replayStoredCommand(ctx, call); out != nil || err != nil {
+	if out, err := s.ReplayStoredCommand(ctx, call); out != nil || err != nil {
 		return out, err
 	}
 	return nil, s.saveDraftOnRefusal(ctx, a.Case.Number, a.Task, a.Input, why)

@@ -20,8 +20,8 @@ import (
 // longestCaseExtension is the most days that the field days of a CaseAction takes.
 const longestCaseExtension = 90
 
-// emergencyPeriod returns the case's procedure.EmergencyClock, unless it has none or that has stopped.
-func (loaded Loaded) emergencyPeriod() (record.Deadline, bool) {
+// EmergencyPeriod returns the case's procedure.EmergencyClock, unless it has none or that has stopped.
+func (loaded Loaded) EmergencyPeriod() (record.Deadline, bool) {
 	i := slices.IndexFunc(loaded.deadlines, func(d record.Deadline) bool {
 		return d.Clock == procedure.EmergencyClock && d.State != "stopped"
 	})
@@ -33,7 +33,7 @@ func (loaded Loaded) emergencyPeriod() (record.Deadline, bool) {
 
 // emergencyActions returns the extension of an emergency's period, if the case has one.
 func (loaded Loaded) emergencyActions() []Action {
-	d, found := loaded.emergencyPeriod()
+	d, found := loaded.EmergencyPeriod()
 	if !found {
 		return nil
 	}
@@ -46,16 +46,16 @@ func (loaded Loaded) emergencyActions() []Action {
 	o := loaded.caseAction(procedure.ActExtend, needs, next+rule)
 	o.Label = "延长补办时限"
 
-	if by, isSecretary := loaded.secretaryActor(); isSecretary && !loaded.Who.Has(procedure.Operator) {
+	if by, isSecretary := loaded.SecretaryActor(); isSecretary && !loaded.Who.Has(procedure.Operator) {
 		o.Irrelevant = false
-		o = o.withRefusal(loaded.checkStageRecusal(by, loaded.secretariat.Stage, ""))
+		o = o.withRefusal(loaded.checkStageRecusal(by, loaded.Secretariat.Stage, ""))
 	}
 	return []Action{o}
 }
 
 // ifEmergency returns text if the case has an emergency's period, and otherwise "".
 func (loaded Loaded) ifEmergency(text string) string {
-	if _, found := loaded.emergencyPeriod(); !found {
+	if _, found := loaded.EmergencyPeriod(); !found {
 		return ""
 	}
 	return text
@@ -74,7 +74,7 @@ func (loaded Loaded) hasLapsedUndecided() bool {
 // done once it has lapsed.
 func (loaded Loaded) withLapseNote(said wording.Sentence, now time.Time) wording.Sentence {
 	var note string
-	switch d, found := loaded.emergencyPeriod(); {
+	switch d, found := loaded.EmergencyPeriod(); {
 	case found && d.State == "running":
 		note = "本紧急事项应于" + d.Deadline.Day.Seen(now) + "前审定并公布，补办时限届满且未延长的即失效；确需延期的，由准入办或运行监控人员办理。"
 	case loaded.hasLapsedUndecided():

@@ -59,7 +59,7 @@ func (s *Service) submitRepeatedAnswer(ctx context.Context, r procedure.Repetiti
 		return procedure.Conflictf("case.repeat", "%s 当前不在该环节。", r.Child)
 	}
 
-	files, err := s.copyAttachments(ctx, answer.Files)
+	files, err := s.CopyAttachments(ctx, answer.Files)
 	if err != nil {
 		return err
 	}
@@ -77,9 +77,9 @@ func (s *Service) submitRepeatedAnswer(ctx context.Context, r procedure.Repetiti
 	return RequireDone(s.ActOnTask(ctx, idempotency.ForKey(r.ID), task, action))
 }
 
-// copyAttachments stores a copy of each attachment in the user's name and returns the new ids, since an attachment
+// CopyAttachments stores a copy of each attachment in the user's name and returns the new ids, since an attachment
 // belongs to one case.
-func (s *Service) copyAttachments(ctx context.Context, ids []string) (copies []string, err error) {
+func (s *Service) CopyAttachments(ctx context.Context, ids []string) (copies []string, err error) {
 	files, err := s.LoadAttachments(ctx, ids)
 	if err != nil {
 		return nil, err

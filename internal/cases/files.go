@@ -92,9 +92,9 @@ func (s *Service) UsableFiles(ctx context.Context, ids []string) ([]record.Attac
 	return files, nil
 }
 
-// usableFilesInCase is UsableFiles for an action on a case. It also accepts a plain attachment that the case has
+// UsableFilesInCase is UsableFiles for an action on a case. It also accepts a plain attachment that the case has
 // already and that the user may read, whoever has uploaded it, so that nobody uploads a colleague's file a second time.
-func (s *Service) usableFilesInCase(ctx context.Context, ids []string, number string) ([]record.Attachment, error) {
+func (s *Service) UsableFilesInCase(ctx context.Context, ids []string, number string) ([]record.Attachment, error) {
 	files, err := s.LoadAttachments(ctx, ids)
 	if err != nil {
 		return nil, err

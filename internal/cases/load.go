@@ -130,8 +130,8 @@ type Loaded struct {
 	clerkUnit  record.Unit           // the unit in which the clerks work
 	superseded []int                 // see record.Desk
 	happened   *procedure.Happened   // the earlier day of the answer that is being checked; nil: today
-	// secretariat is Extension.Secretariat.
-	secretariat *Secretariat
+	// Secretariat is Extension.Secretariat.
+	Secretariat *Secretariat
 	// clerkingParty is Extension.ClerkingParty.
 	clerkingParty procedure.PartyKind
 	// hasAbleClerks is set if the case has a clerk today, and no Extension.ClerkLimit applies.
@@ -200,7 +200,7 @@ func (s *Service) loadFrom(ctx context.Context, desk record.Desk) (loaded Loaded
 	if loaded, err = s.applyPinnedRules(ctx, loaded); err != nil {
 		return loaded, err
 	}
-	loaded.secretariat = s.ExtensionOf(loaded.Proc).Secretariat
+	loaded.Secretariat = s.ExtensionOf(loaded.Proc).Secretariat
 
 	form := s.lazyForm(ctx, desk.Case.Number)
 	if loaded.uncomputed, err = uncomputedFields(loaded.Proc, form); err != nil {

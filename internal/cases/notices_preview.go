@@ -40,7 +40,7 @@ func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInp
 	if err != nil {
 		return nil, err
 	}
-	if no := loaded.requireHolder(currentTask); no != nil {
+	if no := loaded.RequireHolder(currentTask); no != nil {
 		return nil, no
 	}
 	if loaded, err = loaded.withEarlierDay(currentTask, in.Answer, in.Happened); err != nil {

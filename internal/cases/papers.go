@@ -82,7 +82,7 @@ func (s *Service) CopyFormAttachments(
 		byField[paper.Field] = append(byField[paper.Field], paper.ID)
 	}
 	for field, ids := range byField {
-		copied, err := s.copyAttachments(ctx, ids)
+		copied, err := s.CopyAttachments(ctx, ids)
 		if err != nil {
 			return nil, err
 		}

@@ -64,8 +64,8 @@ func (loaded Loaded) requirePost(c procedure.Command) *procedure.Error {
 	return no
 }
 
-// requireHolder returns why the session may not work on a task, or nil.
-func (loaded Loaded) requireHolder(t record.Task) *procedure.Error {
+// RequireHolder returns why the session may not work on a task, or nil.
+func (loaded Loaded) RequireHolder(t record.Task) *procedure.Error {
 	by := loaded.actorForAnswer(t)
 	if no := loaded.WithSnapshot().Snapshot.CheckHolder(t.ID, by); no != nil || loaded.answersBesideHolder(t) {
 		return no

@@ -34,7 +34,7 @@ func (s *Service) TypedForm(ctx context.Context, number, stage string, typed jso
 	}
 
 	t := loaded.Tasks[at]
-	if no := loaded.requireHolder(t); no != nil {
+	if no := loaded.RequireHolder(t); no != nil {
 		return TypedForm{}, no
 	}
 	if !loaded.takesForm(t) {

@@ -58,7 +58,7 @@ func (s *Service) loadWarnings(ctx context.Context, loaded Loaded, filing record
 
 	if loaded.isDecidedByMeeting() {
 		warnings = slices.DeleteFunc(slices.Clone(warnings), func(f procedure.Finding) bool {
-			return slices.Contains(loaded.secretariat.Settles, f.Code)
+			return slices.Contains(loaded.Secretariat.Settles, f.Code)
 		})
 	}
 

@@ -8,6 +8,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/meetings"
 	"gongzhi/internal/procedure"
 	"gongzhi/server/rest"
 )
@@ -58,7 +59,7 @@ func (s *Service) getMeeting(ctx context.Context, query *meetingQuery) (*rest.Re
 	if err != nil {
 		return nil, err
 	}
-	numbers, err := s.Cases.CasesWithEntries(ctx)
+	numbers, err := s.meetings().CasesWithEntries(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -103,13 +104,22 @@ func (s *Service) addItem(ctx context.Context, sheet *MeetingSheet, number, day 
 }
 
 // enterResult stores the meeting's result for one application, for the convenor to confirm.
-func (s *Service) enterResult(ctx context.Context, request *rest.CaseBody[cases.EntryInput]) (*rest.Done, error) {
-	return &rest.Done{}, s.Cases.EnterResult(ctx, rest.CallOf(ctx), request.Number, request.Body)
+func (s *Service) enterResult(ctx context.Context, request *rest.CaseBody[meetings.EntryInput]) (*rest.Done, error) {
+	return &rest.Done{}, s.meetings().EnterResult(ctx, rest.CallOf(ctx), request.Number, request.Body)
 }
 
 // confirmResult decides one application as its result was entered.
 func (s *Service) confirmResult(
 	ctx context.Context, request *rest.CaseBody[MeetingConfirmation],
 ) (*cases.ActionResult, error) {
-	return s.Cases.ConfirmResult(ctx, rest.CallOf(ctx), request.Number, request.Body.Fingerprint)
+	return s.meetings().ConfirmResult(ctx, rest.CallOf(ctx), request.Number, request.Body.Fingerprint)
+}
+
+func (s *Service) meetings() meetings.Service {
+	return meetings.Service{
+		Cases:        s.Cases,
+		Forms:        s.Cases.Reader,
+		Preparations: s.Cases.Preparations(),
+		Logger:       s.Cases.Logger,
+	}
 }

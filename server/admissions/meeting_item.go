@@ -9,6 +9,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/admissions"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/meetings"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/record"
@@ -16,25 +17,25 @@ import (
 
 // MeetingItem is an application on the sheet of the joint meeting.
 type MeetingItem struct {
-	Number      string            `json:"number" doc:"the number of the case"`
-	Title       string            `json:"title" doc:"the title of the work"`
-	Applicant   string            `json:"applicant" doc:"the name of the unit that applies"`
-	Form        json.RawMessage   `json:"form" doc:"the application as it now stands"`
-	Step        string            `json:"step" enum:"hearing,review,decision,other" doc:"the step that the case is at: the hearings, the joint review, the meeting's decision, or any other"`
-	LastDay     string            `json:"last_day,omitempty" doc:"the last day of that step"`
-	Opinions    []MeetingOpinion  `json:"opinions" doc:"the opinions of streets, communities and reviewers, the objections first"`
-	Brief       hook.Brief        `json:"brief" doc:"the warnings for the meeting, and what the communities already carry; empty unless the step is review or decision"`
-	Reports     string            `json:"reports" doc:"the proposed value of the field reports"`
-	EarliestDay calendar.Date     `json:"earliest_day,omitzero" doc:"the first day on which the meeting can have decided the application"`
-	Enters      bool              `json:"enters,omitempty" doc:"whether the session works in the office that enters the result"`
-	WhyNot      string            `json:"why_not,omitempty" doc:"the reason why the session cannot enter a result now, although it works in that office"`
-	Closes      bool              `json:"closes,omitempty" doc:"whether the session may close the review now, with the action close_review"`
-	Decides     bool              `json:"decides,omitempty" doc:"whether the session holds the open task of the decision"`
-	Entry       *cases.SheetEntry `json:"entry,omitempty" doc:"the result that is entered and not yet confirmed"`
-	Result      *MeetingResult    `json:"result,omitempty" doc:"the result that the case has recorded"`
-	Deferrals   []MeetingDeferral `json:"deferrals,omitempty" doc:"the meetings that have put the application off, in the order of their entry"`
-	LapsesOn    calendar.Date     `json:"lapses_on,omitzero" doc:"the last day on which an emergency can be decided and published"`
-	Extends     bool              `json:"extends,omitempty" doc:"whether the session may move that day, with the action extend on the case"`
+	Number      string               `json:"number" doc:"the number of the case"`
+	Title       string               `json:"title" doc:"the title of the work"`
+	Applicant   string               `json:"applicant" doc:"the name of the unit that applies"`
+	Form        json.RawMessage      `json:"form" doc:"the application as it now stands"`
+	Step        string               `json:"step" enum:"hearing,review,decision,other" doc:"the step that the case is at: the hearings, the joint review, the meeting's decision, or any other"`
+	LastDay     string               `json:"last_day,omitempty" doc:"the last day of that step"`
+	Opinions    []MeetingOpinion     `json:"opinions" doc:"the opinions of streets, communities and reviewers, the objections first"`
+	Brief       hook.Brief           `json:"brief" doc:"the warnings for the meeting, and what the communities already carry; empty unless the step is review or decision"`
+	Reports     string               `json:"reports" doc:"the proposed value of the field reports"`
+	EarliestDay calendar.Date        `json:"earliest_day,omitzero" doc:"the first day on which the meeting can have decided the application"`
+	Enters      bool                 `json:"enters,omitempty" doc:"whether the session works in the office that enters the result"`
+	WhyNot      string               `json:"why_not,omitempty" doc:"the reason why the session cannot enter a result now, although it works in that office"`
+	Closes      bool                 `json:"closes,omitempty" doc:"whether the session may close the review now, with the action close_review"`
+	Decides     bool                 `json:"decides,omitempty" doc:"whether the session holds the open task of the decision"`
+	Entry       *meetings.SheetEntry `json:"entry,omitempty" doc:"the result that is entered and not yet confirmed"`
+	Result      *MeetingResult       `json:"result,omitempty" doc:"the result that the case has recorded"`
+	Deferrals   []MeetingDeferral    `json:"deferrals,omitempty" doc:"the meetings that have put the application off, in the order of their entry"`
+	LapsesOn    calendar.Date        `json:"lapses_on,omitzero" doc:"the last day on which an emergency can be decided and published"`
+	Extends     bool                 `json:"extends,omitempty" doc:"whether the session may move that day, with the action extend on the case"`
 }
 
 // MeetingOpinion is what one post has said about an application, or that it has said nothing.
@@ -64,7 +65,7 @@ func (item MeetingItem) hasResultOf(day string) bool {
 // loadItem returns an application for the sheet, or nil if the user has no part in its meeting. On the sheet
 // of a past meeting, it has that meeting's result even while it is being heard or decided again.
 func (s *Service) loadItem(ctx context.Context, number, day string) (*MeetingItem, error) {
-	c, err := s.Cases.ReadForSheet(ctx, number)
+	c, err := s.meetings().ReadForAgenda(ctx, number)
 	if c == nil || err != nil {
 		return nil, err
 	}
@@ -127,7 +128,7 @@ func findStep(tasks []cases.TaskView, stages admissions.Stages) (step, lastDay s
 }
 
 // findResult returns the meeting's last answer, or nil unless that has admitted or rejected the application.
-func findResult(c *cases.SheetCase, stages admissions.Stages) *MeetingResult {
+func findResult(c *meetings.AgendaCase, stages admissions.Stages) *MeetingResult {
 	for _, t := range slices.Backward(c.Detail.Tasks) {
 		if t.Stage != stages.Decision || t.Added != "" || t.Unfinished() {
 			continue

@@ -23,7 +23,7 @@ var narrowed = []string{
 	"admin.BuiltInPost.Level",
 	"admin.CustomPostInput.Level",
 	"cases.CaseAction.Action",
-	"cases.EntryInput.Answer",
+	"meetings.EntryInput.Answer",
 	"cases.FilingResult.State",
 	"cases.TaskAction.Action",
 	"contracts.Judged.Verdict",

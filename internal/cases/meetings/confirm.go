@@ -1,4 +1,4 @@
-package cases
+package meetings
 
 import (
 	"context"
@@ -6,6 +6,7 @@ import (
 	"errors"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/cases"
 	"gongzhi/internal/cases/preparations"
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/procedure"
@@ -15,10 +16,10 @@ import (
 
 // ConfirmResult answers the meeting's task of a case with the result that waits for the user. fingerprint names what
 // the user has read: see SheetEntry.Fingerprint. A result that is refused goes back to its office with the cause.
-func (s *Service) ConfirmResult(
+func (s Service) ConfirmResult(
 	ctx context.Context, call idempotency.Call, number, fingerprint string,
-) (*ActionResult, error) {
-	if result, err := s.replayStoredCommand(ctx, call); result != nil || err != nil {
+) (*cases.ActionResult, error) {
+	if result, err := s.Cases.ReplayStoredCommand(ctx, call); result != nil || err != nil {
 		return result, err
 	}
 
@@ -42,8 +43,8 @@ func (s *Service) ConfirmResult(
 }
 
 // findEntryToConfirm returns the latest result of a case that waits for the user.
-func (s *Service) findEntryToConfirm(ctx context.Context, number string) (record.Preparation, error) {
-	readable, err := s.Preparations().Readable(ctx)
+func (s Service) findEntryToConfirm(ctx context.Context, number string) (record.Preparation, error) {
+	readable, err := s.Preparations.Readable(ctx)
 	if err != nil {
 		return record.Preparation{}, err
 	}
@@ -60,42 +61,42 @@ func (s *Service) findEntryToConfirm(ctx context.Context, number string) (record
 
 // fingerprintOfEntry returns a value that changes with an entry, and with the application that it decides on. The
 // version would not do, because it begins anew when an entry is withdrawn.
-func (s *Service) fingerprintOfEntry(ctx context.Context, p record.Preparation) (string, error) {
-	form, formErr := s.Reader.CaseForm(ctx, p.Case)
+func (s Service) fingerprintOfEntry(ctx context.Context, p record.Preparation) (string, error) {
+	form, formErr := s.Forms.CaseForm(ctx, p.Case)
 	content, err := json.Marshal(p.Content)
 	return idempotency.Digest(p.ID, p.Version, content, []byte(form)), errors.Join(formErr, err)
 }
 
 // answerWithEntry gives the answer that p stands for, through the ordinary route. It checks first, because that route
 // would keep a refused answer as the user's own draft.
-func (s *Service) answerWithEntry(
+func (s Service) answerWithEntry(
 	ctx context.Context, call idempotency.Call, p record.Preparation,
-) (*ActionResult, error) {
-	loaded, task, err := s.LoadTask(ctx, p.Task)
+) (*cases.ActionResult, error) {
+	loaded, task, err := s.Cases.LoadTask(ctx, p.Task)
 	if err != nil {
 		return nil, err
 	}
-	if no := loaded.requireHolder(task); no != nil {
+	if no := loaded.RequireHolder(task); no != nil {
 		return nil, no
 	}
-	if _, err := s.checkEntry(ctx, loaded, task, p.Content); err != nil {
+	if _, err := s.Cases.CheckEntry(ctx, loaded, task, p.Content); err != nil {
 		return nil, err
 	}
 
-	action, err := s.entryAction(ctx, task, p.Content)
+	action, err := s.Cases.EntryAction(ctx, task, p.Content)
 	if err != nil {
 		return nil, err
 	}
-	action.Preparation = &PreparationRef{ID: p.ID, Version: p.Version}
-	return s.ActOnTask(ctx, call, task.ID, action)
+	action.Preparation = &cases.PreparationRef{ID: p.ID, Version: p.Version}
+	return s.Cases.ActOnTask(ctx, call, task.ID, action)
 }
 
-// returnRefusedEntry sends p back to its office, unless its task has ended, which the sheet shows anyway. A failure is
+// returnRefusedEntry sends p back to its office, unless its task has ended, which the agenda shows anyway. A failure is
 // only logged: the user must get the refusal, and p then still waits.
-func (s *Service) returnRefusedEntry(ctx context.Context, p record.Preparation, refusal *procedure.Error) {
-	isGone, err := s.Preparations().IsObsolete(ctx, p)
+func (s Service) returnRefusedEntry(ctx context.Context, p record.Preparation, refusal *procedure.Error) {
+	isGone, err := s.Preparations.IsObsolete(ctx, p)
 	if err == nil && !isGone {
-		err = s.Preparations().ReturnToAuthor(ctx, p, "未能确认。"+refusal.Message)
+		err = s.Preparations.ReturnToAuthor(ctx, p, "未能确认。"+refusal.Message)
 	}
 	if err != nil {
 		s.Logger.WarnContext(ctx, "refused result could not be returned", "case", p.Case, "error", err)

@@ -18,11 +18,11 @@ func (loaded Loaded) isExpiry(t record.Task, refusal *procedure.Error) bool {
 		return false
 	}
 
-	isOther := func(f procedure.FieldError) bool { return f.Code != loaded.secretariat.Expiry }
+	isOther := func(f procedure.FieldError) bool { return f.Code != loaded.Secretariat.Expiry }
 	if len(refusal.Fields) > 0 {
 		return !slices.ContainsFunc(refusal.Fields, isOther)
 	}
-	return refusal.Code == loaded.secretariat.Expiry
+	return refusal.Code == loaded.Secretariat.Expiry
 }
 
 // withoutLaterExpiry returns loaded without the blockers of t for work that has ended after the day of the answer.

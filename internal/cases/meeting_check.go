@@ -27,8 +27,8 @@ func takesEntryForm(task record.Task, answer procedure.Answer) bool {
 	return found && option.TakesForm()
 }
 
-// entryAction returns the answer that an entry stands for, with its values laid over the form in force.
-func (s *Service) entryAction(
+// EntryAction returns the answer that an entry stands for, with its values laid over the form in force.
+func (s *Service) EntryAction(
 	ctx context.Context, task record.Task, entered record.PreparedContent,
 ) (TaskAction, error) {
 	action := TaskAction{
@@ -45,7 +45,7 @@ func (s *Service) entryAction(
 
 	stored, err := s.Reader.CaseForm(ctx, task.Case)
 	if err == nil {
-		action.Form, err = overlayForm(stored, entered.Form)
+		action.Form, err = OverlayForm(stored, entered.Form)
 	}
 	return action, err
 }
@@ -55,7 +55,7 @@ func (s *Service) entryAction(
 func (s *Service) loadWholeFormOfEntry(
 	ctx context.Context, loaded Loaded, task record.Task, entered record.PreparedContent,
 ) (json.RawMessage, error) {
-	action, err := s.entryAction(ctx, task, entered)
+	action, err := s.EntryAction(ctx, task, entered)
 	if err != nil {
 		return nil, err
 	}
@@ -66,8 +66,8 @@ func (s *Service) loadWholeFormOfEntry(
 	return omitMembers(action.Form, hidden)
 }
 
-// overlayForm returns a form with the fields of set in place of its own. A null removes its field.
-func overlayForm(form, set json.RawMessage) (json.RawMessage, error) {
+// OverlayForm returns a form with the fields of set in place of its own. A null removes its field.
+func OverlayForm(form, set json.RawMessage) (json.RawMessage, error) {
 	var changed map[string]json.RawMessage
 	if len(set) > 0 && json.Unmarshal(set, &changed) != nil {
 		return nil, procedure.Invalidf("form.malformed", "申请表格式有误。")
@@ -83,11 +83,11 @@ func overlayForm(form, set json.RawMessage) (json.RawMessage, error) {
 	return json.Marshal(fields)
 }
 
-// checkEntry returns the warnings about an entry, or the refusal that its answer would get now.
-func (s *Service) checkEntry(
+// CheckEntry returns the warnings about an entry, or the refusal that its answer would get now.
+func (s *Service) CheckEntry(
 	ctx context.Context, loaded Loaded, task record.Task, entered record.PreparedContent,
 ) (warnings procedure.Findings, _ error) {
-	action, err := s.entryAction(ctx, task, entered)
+	action, err := s.EntryAction(ctx, task, entered)
 	if err != nil {
 		return nil, err
 	}
@@ -115,7 +115,7 @@ func (s *Service) checkEntry(
 	return warnings, nil
 }
 
-// withFieldMessages returns a refusal whose message says what is wrong in each field, because a sheet shows no form.
+// withFieldMessages returns a refusal whose message says what is wrong in each field, because an agenda shows no form.
 func withFieldMessages(err error) error {
 	refusal := procedure.AsError(err)
 	if refusal == nil || len(refusal.Fields) == 0 {

@@ -12,24 +12,52 @@ import (
 	"gongzhi/internal/record"
 )
 
-// deferred is the result of a meeting that puts a case off (暂缓). It answers no task: the secretariat pauses the period
-// of the decision, and the answer of a later meeting ends that period.
-const deferred procedure.Answer = "deferred"
+// This file has the commands that a secretariat gives: it closes a review, and puts a case off.
 
-// deferCase records that the meeting of a day has put a case off. It closes the review, and deletes a result that was
+// CloseReviewForResult closes the review unless the meeting's task is open already, and returns the case with that
+// task.
+func (s *Service) CloseReviewForResult(
+	ctx context.Context, call idempotency.Call, loaded Loaded, by procedure.Actor,
+) (Loaded, error) {
+	if _, isAtMeeting := loaded.FindMeetingTask(); isAtMeeting {
+		return loaded, nil
+	}
+
+	action := CaseAction{Action: procedure.ActCloseReview, isAfterMeeting: true}
+	err := RequireDone(s.ActOnCase(ctx, call.Part("review"), loaded.Case.Number, action))
+	if errors.Is(err, ErrUnconfirmed) {
+		return loaded, procedure.Conflictf("meeting.closing", "正在结束本件的会审，请稍后重新提交。")
+	}
+	if err != nil {
+		return loaded, err
+	}
+
+	if loaded, err = s.LoadWithoutDeadlines(ctx, loaded.Case.Number); err != nil {
+		return loaded, err
+	}
+	if _, isAtMeeting := loaded.FindMeetingTask(); !isAtMeeting {
+		return loaded, errNotAtMeeting
+	}
+	if no := loaded.CheckEntering(by); no != nil {
+		return loaded, no
+	}
+	return loaded, nil
+}
+
+// DeferCase records that the meeting of a day has put a case off. It closes the review, and deletes a result that was
 // entered before.
-func (s *Service) deferCase(
+func (s *Service) DeferCase(
 	ctx context.Context, call idempotency.Call, loaded Loaded, by procedure.Actor, day calendar.Date, reason string,
 ) error {
 	if strings.TrimSpace(reason) == "" {
 		return procedure.Invalidf("opinion.required", "请填写暂缓的理由。")
 	}
-	loaded, err := s.closeReviewForResult(ctx, call, loaded, by)
+	loaded, err := s.CloseReviewForResult(ctx, call, loaded, by)
 	if err != nil {
 		return err
 	}
 
-	task, _ := loaded.findMeetingTask()
+	task, _ := loaded.FindMeetingTask()
 	pause := procedure.Command{
 		Case:     loaded.Case.Number,
 		Action:   procedure.ActPause,

@@ -13,10 +13,10 @@ import (
 // A review that is closed cannot be opened again. So this file runs the checks of a result that do not need the
 // meeting's task, before the review is closed for it.
 
-// checkResultAhead refuses a result that its stage would not take on the day of the meeting. It returns the form of
+// CheckResultAhead refuses a result that its stage would not take on the day of the meeting. It returns the form of
 // the result, with the proposed value in each asked field that it lacks.
-func (s *Service) checkResultAhead(
-	ctx context.Context, loaded Loaded, day calendar.Date, in EntryInput,
+func (s *Service) CheckResultAhead(
+	ctx context.Context, loaded Loaded, day calendar.Date, in record.PreparedContent,
 ) (json.RawMessage, error) {
 	if day.Before(calendar.DateOf(loaded.Now)) {
 		loaded.happened = &procedure.Happened{Day: day}
@@ -55,11 +55,11 @@ func (s *Service) checkResultAhead(
 // awaitedMeetingTask returns the open task of the meeting. If there is none yet, it returns one that stands in for it,
 // and has neither an id nor a holder.
 func (loaded Loaded) awaitedMeetingTask() record.Task {
-	if task, found := loaded.findMeetingTask(); found {
+	if task, found := loaded.FindMeetingTask(); found {
 		return task
 	}
 
-	stage, _ := loaded.Proc.Stage(loaded.secretariat.Stage)
+	stage, _ := loaded.Proc.Stage(loaded.Secretariat.Stage)
 	return record.Task{
 		Case:     loaded.Case.Number,
 		Kind:     loaded.Case.Kind,
@@ -104,7 +104,7 @@ func (s *Service) checkRefusedAnswer(
 func (s *Service) addProposedValues(
 	ctx context.Context, loaded Loaded, task record.Task, stored, set json.RawMessage,
 ) (json.RawMessage, error) {
-	form, err := overlayForm(stored, set)
+	form, err := OverlayForm(stored, set)
 	if err != nil {
 		return nil, err
 	}
@@ -130,7 +130,7 @@ func (s *Service) addProposedValues(
 func (s *Service) checkDecidedForm(
 	ctx context.Context, loaded Loaded, task record.Task, answer Action, stored, set json.RawMessage,
 ) error {
-	form, err := overlayForm(stored, set)
+	form, err := OverlayForm(stored, set)
 	if err != nil {
 		return err
 	}

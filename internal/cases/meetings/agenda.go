@@ -1,12 +1,12 @@
-package cases
+package meetings
 
 import (
 	"context"
 	"encoding/json"
-	"maps"
 	"slices"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/cases"
 	"gongzhi/internal/cases/preparations"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/hook"
@@ -14,9 +14,9 @@ import (
 	"gongzhi/internal/slicex"
 )
 
-// SheetCase is a case as the sheet of its meeting shows it to the user.
-type SheetCase struct {
-	Detail *CaseDetail
+// AgendaCase is a case as the agenda of its meeting shows it to the user.
+type AgendaCase struct {
+	Detail *cases.CaseDetail
 	// Brief is that of the meeting's task with its warnings, even if the task is not open yet. Only a case that is
 	// ready for the meeting has one.
 	Brief hook.Brief
@@ -24,7 +24,7 @@ type SheetCase struct {
 	IsReady     bool
 	EarliestDay calendar.Date
 	// Task is the open task of the meeting, if there is one.
-	Task *TaskView
+	Task *cases.TaskView
 	// IsSecretary is set if the user works in the secretariat. WhyNotEnter then says what keeps him from entering.
 	IsSecretary bool
 	WhyNotEnter string
@@ -57,37 +57,38 @@ type SheetEntry struct {
 const entryVoid = "void"
 
 // CasesWithEntries returns the numbers of the cases with an unconfirmed result that the user may read.
-func (s *Service) CasesWithEntries(ctx context.Context) ([]string, error) {
-	readable, err := s.Preparations().Readable(ctx)
+func (s Service) CasesWithEntries(ctx context.Context) ([]string, error) {
+	readable, err := s.Preparations.Readable(ctx)
 	return slicex.FilterMap(readable, func(p record.Preparation) (string, bool) {
 		return p.Case, p.Sheet != nil && p.State != record.PreparationSubmitted
 	}), err
 }
 
-// ReadForSheet returns a case for the sheet of its meeting, or nil unless the user enters or gives its decision, or has
+// ReadForAgenda returns a case for the agenda of its meeting, or nil unless the user enters or gives its decision, or
+// has
 // the post that does.
-func (s *Service) ReadForSheet(ctx context.Context, number string) (*SheetCase, error) {
-	loaded, err := s.Load(ctx, number)
-	if err != nil || !loaded.usesSheet() {
+func (s Service) ReadForAgenda(ctx context.Context, number string) (*AgendaCase, error) {
+	loaded, err := s.Cases.Load(ctx, number)
+	if err != nil || !usesAgenda(loaded) {
 		return nil, err
 	}
 
-	d, err := s.Detail(ctx, number, false)
+	d, err := s.Cases.Detail(ctx, number, false)
 	if err != nil {
 		return nil, err
 	}
-	c := &SheetCase{Detail: d, Changes: loaded.listDecidedChanges(d.Filing)}
-	if task, found := loaded.findMeetingTask(); found {
-		c.Task = &TaskView{Task: task, My: loaded.HoldsTask(task)}
+	c := &AgendaCase{Detail: d, Changes: loaded.ListDecidedChanges(d.Filing)}
+	if task, found := loaded.FindMeetingTask(); found {
+		c.Task = &cases.TaskView{Task: task, My: loaded.HoldsTask(task)}
 	}
 
-	if period, found := loaded.emergencyPeriod(); found && period.State == "running" {
+	if period, found := loaded.EmergencyPeriod(); found && period.State == "running" {
 		c.LapsesOn = period.Deadline.Day
 	}
 
-	if by, isSecretary := loaded.secretaryActor(); isSecretary {
+	if by, isSecretary := loaded.SecretaryActor(); isSecretary {
 		c.IsSecretary = true
-		if no := loaded.checkEntering(by); no != nil {
+		if no := loaded.CheckEntering(by); no != nil {
 			c.WhyNotEnter = no.Message
 		}
 	}
@@ -95,8 +96,8 @@ func (s *Service) ReadForSheet(ctx context.Context, number string) (*SheetCase, 
 	review, _ := loaded.Proc.ClosableReview()
 	c.IsReady = c.Task != nil || slices.Contains(loaded.WithSnapshot().Snapshot.Open, review.Name)
 	if c.IsReady {
-		c.EarliestDay = loaded.earliestMeetingDay()
-		if c.Brief, err = s.loadMeetingBrief(ctx, loaded, d); err != nil {
+		c.EarliestDay = loaded.EarliestMeetingDay()
+		if c.Brief, err = s.Cases.LoadMeetingBrief(ctx, loaded, d); err != nil {
 			return nil, err
 		}
 	}
@@ -105,15 +106,15 @@ func (s *Service) ReadForSheet(ctx context.Context, number string) (*SheetCase, 
 	return c, err
 }
 
-// usesSheet reports whether the user works in the case's secretariat, holds the meeting's task, or has its post.
-func (loaded Loaded) usesSheet() bool {
-	if loaded.secretariat == nil {
+// usesAgenda reports whether the user works in the case's secretariat, holds the meeting's task, or has its post.
+func usesAgenda(loaded cases.Loaded) bool {
+	if loaded.Secretariat == nil {
 		return false
 	}
 
-	_, isSecretary := loaded.secretaryActor()
-	task, isAtMeeting := loaded.findMeetingTask()
-	stage, _ := loaded.Proc.Stage(loaded.secretariat.Stage)
+	_, isSecretary := loaded.SecretaryActor()
+	task, isAtMeeting := loaded.FindMeetingTask()
+	stage, _ := loaded.Proc.Stage(loaded.Secretariat.Stage)
 	convenes := slices.ContainsFunc(loaded.Who.AllPosts(), func(post record.Post) bool {
 		_, holds := loaded.Who.ActorFor(procedure.Holder{Unit: post.Unit, Role: stage.Seat.Role}, loaded.Case.Kind)
 		return holds
@@ -121,23 +122,9 @@ func (loaded Loaded) usesSheet() bool {
 	return isSecretary || convenes || (isAtMeeting && loaded.HoldsTask(task))
 }
 
-// loadMeetingBrief returns the brief that the meeting's task has, or will have.
-func (s *Service) loadMeetingBrief(ctx context.Context, loaded Loaded, d *CaseDetail) (hook.Brief, error) {
-	events, err := s.loadBriefEvents(ctx, loaded.Case)
-	if err != nil {
-		return hook.Brief{}, err
-	}
-
-	stage, _ := loaded.Proc.Stage(loaded.secretariat.Stage)
-	brief, err := s.LoadBrief(ctx, loaded, d.Filing, stage.Name, procedure.Set{}, events)
-	warnings := listWarnings(d, record.Task{Options: stage.Options}, stage, s.Intakes[loaded.Case.Kind].WarnsOnly)
-	brief.Findings = slices.Concat(brief.Findings, warnings)
-	return brief, err
-}
-
 // loadEntry returns the case's latest unconfirmed result, or nil.
-func (s *Service) loadEntry(ctx context.Context, loaded Loaded, filing FilingView) (*SheetEntry, error) {
-	all, err := s.Preparations().OfUnits(ctx)
+func (s Service) loadEntry(ctx context.Context, loaded cases.Loaded, filing cases.FilingView) (*SheetEntry, error) {
+	all, err := s.Preparations.OfUnits(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -161,17 +148,17 @@ func (s *Service) loadEntry(ctx context.Context, loaded Loaded, filing FilingVie
 		Signer:  p.Signer,
 		Reason:  p.Reason,
 	}
-	if entry.Minutes, err = s.LoadAttachments(ctx, p.Content.Files); err != nil {
+	if entry.Minutes, err = s.Cases.LoadAttachments(ctx, p.Content.Files); err != nil {
 		return nil, err
 	}
 	if entry.Fingerprint, err = s.fingerprintOfEntry(ctx, p); err != nil {
 		return nil, err
 	}
-	decided, err := overlayForm(filing.Form, p.Content.Form)
+	decided, err := cases.OverlayForm(filing.Form, p.Content.Form)
 	if err != nil {
 		return nil, err
 	}
-	entry.Changes = loaded.describeDecidedChanges(filing, filing.Form, decided)
+	entry.Changes = loaded.DescribeDecidedChanges(filing, filing.Form, decided)
 
 	task := loaded.FindTask(p.Task)
 	if !preparations.IsStillFor(p, task) {
@@ -180,41 +167,10 @@ func (s *Service) loadEntry(ctx context.Context, loaded Loaded, filing FilingVie
 	}
 
 	p.Content.Files = nil // the convenor cannot use those of a result that he has returned
-	entry.Warnings, err = s.checkEntry(ctx, loaded, task, p.Content)
+	entry.Warnings, err = s.Cases.CheckEntry(ctx, loaded, task, p.Content)
 	if refusal := procedure.AsError(err); refusal != nil {
 		entry.Problem = refusal.Message
 		return entry, nil
 	}
 	return entry, err
-}
-
-// listDecidedChanges returns the values that the meeting's last answer has replaced in the form.
-func (loaded Loaded) listDecidedChanges(filing FilingView) []procedure.ChangedValue {
-	answered := loaded.lastAnswered(loaded.secretariat.Stage)
-	for i, version := range filing.Versions {
-		if i > 0 && version.Seq == answered.Seq {
-			return loaded.describeDecidedChanges(filing, filing.Versions[i-1].Form, version.Form)
-		}
-	}
-	return nil
-}
-
-// describeDecidedChanges returns the values in which a decided form differs from the one applied for, apart from the
-// fields that only the meeting fills in.
-func (loaded Loaded) describeDecidedChanges(
-	filing FilingView, applied, decided json.RawMessage,
-) (changes []procedure.ChangedValue) {
-	stage, _ := loaded.Proc.Stage(loaded.secretariat.Stage)
-	layout := readFormLayout(filing)
-	before, after := DecodeFields(applied), DecodeFields(decided)
-
-	inEither := map[string]json.RawMessage{}
-	maps.Copy(inEither, before)
-	maps.Copy(inEither, after)
-	for _, field := range slices.Sorted(maps.Keys(inEither)) {
-		if !slices.Contains(stage.Asks, field) && !loaded.Proc.SaysTheSame(field, before[field], after[field]) {
-			changes = append(changes, loaded.describeReplacement(layout, field, before[field], after[field])...)
-		}
-	}
-	return changes
 }

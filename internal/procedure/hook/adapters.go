@@ -66,7 +66,11 @@ func DraftParsed[F any](
 
 // The types of Intake.Check, Intake.File and Intake.Announce.
 type (
-	CheckFunc    = func(ctx context.Context, form []byte, who procedure.Filer, now time.Time) (Check, error)
-	FileFunc     = func(ctx context.Context, form []byte, who procedure.Filer, now time.Time) (procedure.Filing, string, error)
-	AnnounceFunc = func(facts []byte, stage string, answer procedure.Answer, on NoticeInputs) ([]procedure.Posted, error)
+	CheckFunc = func(ctx context.Context, form []byte, who procedure.Filer, now time.Time) (Check, error)
+	FileFunc  = func(
+		ctx context.Context, form []byte, who procedure.Filer, now time.Time,
+	) (procedure.Filing, string, error)
+	AnnounceFunc = func(
+		facts []byte, stage string, answer procedure.Answer, on NoticeInputs,
+	) ([]procedure.Posted, error)
 )

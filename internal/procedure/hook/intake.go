@@ -73,7 +73,9 @@ type Intake struct {
 	BriefEndsAt procedure.CaseState
 	// RefusedAnswers returns the answers of an open stage that records outside the case forbid now, such as another
 	// case or a supplier's letter. Each has the reason and what to do instead.
-	RefusedAnswers func(ctx context.Context, number, stage string, now time.Time) (map[procedure.Answer]*procedure.Error, error)
+	RefusedAnswers func(
+		ctx context.Context, number, stage string, now time.Time,
+	) (map[procedure.Answer]*procedure.Error, error)
 	// Recheck returns, for an open stage, what has changed outside the case since its application was checked. A
 	// blocking finding refuses the answer Agree.
 	Recheck func(ctx context.Context, number, stage string) (procedure.Findings, error)
@@ -111,7 +113,9 @@ type Intake struct {
 	Publishes func(ctx context.Context, number string, today calendar.Date) (worklist.ListPreview, error)
 	// ListEntry returns the entry with which a case puts its own matter on the list, from its form and its answers; nil
 	// if there is nothing to add to the workflow's. names resolves unit codes.
-	ListEntry func(form []byte, answers []procedure.Event, names func(codes []string) ([]string, error)) (*worklist.Work, error)
+	ListEntry func(
+		form []byte, answers []procedure.Event, names func(codes []string) ([]string, error),
+	) (*worklist.Work, error)
 
 	// Linked cases.
 

@@ -163,7 +163,8 @@ var describers = map[procedure.EventType]describer{
 			text, why = "「"+p.Title+"」延长", "已进入会审的紧急事项，另留登记和公布会议结果的时间。"
 		case p.Ground == procedure.GroundHold:
 			text = "「" + p.Title + "」因等待确认更正顺延"
-		case e.Actor == procedure.SystemEngine && p.Deadline.Day.String() < p.Was: // the day from which it is planned has moved
+		case e.Actor == procedure.SystemEngine && p.Deadline.Day.String() < p.Was:
+			// The day from which it is planned has moved.
 			text, why = "「"+p.Title+"」提前", citeBasis(p.Basis)
 		case e.Actor == procedure.SystemEngine: // the procedure itself provides for the extension
 			text, why = "「"+p.Title+"」延长", citeBasis(p.Basis)

@@ -18,7 +18,10 @@ func TestNoLineHasAPeriodThatEndsBeforeItBegins(t *testing.T) {
 	for last, isOver := range map[calendar.Date]bool{today.AddDays(-1): true, today: false} {
 		end := last.End()
 		for kind, payload := range map[procedure.EventType]any{
-			procedure.ClockStarted: procedure.Clocked{Title: "付款", Deadline: calendar.Deadline{Anchor: at, Day: last, Due: end}},
+			procedure.ClockStarted: procedure.Clocked{
+				Title:    "付款",
+				Deadline: calendar.Deadline{Anchor: at, Day: last, Due: end},
+			},
 			procedure.TaskOpened:   procedure.Opened{Does: "付款", Due: &end},
 			procedure.WaitOpened:   procedure.Waiting{For: "履约", Until: &end},
 			procedure.NoticePosted: procedure.Posted{Title: "合同公告", Until: last.String()},

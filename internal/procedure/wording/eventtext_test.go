@@ -104,8 +104,18 @@ func TestEventText(t *testing.T) {
 		payload any
 		want    string
 	}{
-		{kind: procedure.CaseStarted, actor: li, payload: procedure.Started{Title: "小微服务网点摸底登记"}, want: "示例-李四 发起「小微服务网点摸底登记」。"},
-		{kind: procedure.StageEntered, actor: procedure.SystemEngine, payload: procedure.Entered{Title: "形式审查", Round: 2}, want: "进入「形式审查」（第 2 轮）。"},
+		{
+			kind:    procedure.CaseStarted,
+			actor:   li,
+			payload: procedure.Started{Title: "小微服务网点摸底登记"},
+			want:    "示例-李四 发起「小微服务网点摸底登记」。",
+		},
+		{
+			kind:    procedure.StageEntered,
+			actor:   procedure.SystemEngine,
+			payload: procedure.Entered{Title: "形式审查", Round: 2},
+			want:    "进入「形式审查」（第 2 轮）。",
+		},
 		{
 			kind:    procedure.TaskOpened,
 			actor:   li,
@@ -126,7 +136,12 @@ func TestEventText(t *testing.T) {
 			want:    "示例-李四 确认工作已提前完成，经费结清后办件结束。",
 		},
 		{kind: procedure.TaskClosed, actor: li, payload: procedure.Dropped{Why: "减签"}, want: "示例-李四 减签，待办关闭。"},
-		{kind: procedure.TaskClosed, actor: procedure.SystemEngine, payload: procedure.Dropped{Why: "环节已结束"}, want: "待办关闭，环节已结束。"},
+		{
+			kind:    procedure.TaskClosed,
+			actor:   procedure.SystemEngine,
+			payload: procedure.Dropped{Why: "环节已结束"},
+			want:    "待办关闭，环节已结束。",
+		},
 		{
 			kind:    procedure.TaskOpened,
 			actor:   procedure.SystemEngine,
@@ -156,7 +171,12 @@ func TestEventText(t *testing.T) {
 			payload: procedure.Reminded{Rung: procedure.RungEscalate, To: &procedure.Holder{UnitName: "区政府办"}},
 			want:    "系统上报上级：区政府办。",
 		},
-		{kind: procedure.TaskReminded, actor: procedure.SystemClock, payload: procedure.Reminded{Rung: procedure.RungEarly}, want: "提醒办理人：即将到期。"},
+		{
+			kind:    procedure.TaskReminded,
+			actor:   procedure.SystemClock,
+			payload: procedure.Reminded{Rung: procedure.RungEarly},
+			want:    "提醒办理人：即将到期。",
+		},
 		{
 			kind:    procedure.CaseClosed,
 			actor:   procedure.SystemEngine,
@@ -205,7 +225,12 @@ func TestEventText(t *testing.T) {
 			payload: procedure.Posted{Title: "表决公告", Until: "2026-10-02"},
 			want:    "发布公告《表决公告》，公示至 10月2日（周五）。",
 		},
-		{kind: procedure.NoticePosted, actor: procedure.SystemEngine, payload: procedure.Posted{Title: "清册已冻结"}, want: "发布公告《清册已冻结》。"},
+		{
+			kind:    procedure.NoticePosted,
+			actor:   procedure.SystemEngine,
+			payload: procedure.Posted{Title: "清册已冻结"},
+			want:    "发布公告《清册已冻结》。",
+		},
 		{
 			kind:    procedure.NoticePosted,
 			actor:   li,
@@ -219,8 +244,18 @@ func TestEventText(t *testing.T) {
 			payload: procedure.Child{Name: "社区党组织换届选举", Refused: "本届尚未届满。"},
 			want:    "示例-李四 未能发起子办件「社区党组织换届选举」：本届尚未届满。",
 		},
-		{kind: procedure.ChildEnded, actor: procedure.SystemEngine, payload: ended, want: "子办件 社区党组织换届选举（XW-DZ-2026-003）已结束：新一届委员会已选出。"},
-		{kind: procedure.TaskMoved, actor: li, payload: procedure.Moved{How: procedure.ActTransfer, Holder: street}, want: "示例-李四 转办给 梧桐里街道办事处。"},
+		{
+			kind:    procedure.ChildEnded,
+			actor:   procedure.SystemEngine,
+			payload: ended,
+			want:    "子办件 社区党组织换届选举（XW-DZ-2026-003）已结束：新一届委员会已选出。",
+		},
+		{
+			kind:    procedure.TaskMoved,
+			actor:   li,
+			payload: procedure.Moved{How: procedure.ActTransfer, Holder: street},
+			want:    "示例-李四 转办给 梧桐里街道办事处。",
+		},
 		{
 			kind:    procedure.TaskMoved,
 			actor:   procedure.Actor{Name: "示例-白运", Role: procedure.Operator},

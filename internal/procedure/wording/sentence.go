@@ -182,7 +182,7 @@ func (s Situation) describePause() Sentence {
 	switch {
 	case p.IsDeferral:
 		w = w.addStrong(p.For).addPlain("，等待下次会议审定")
-	case p.Who != "" && slices.ContainsFunc(procedure.PauseGrounds(), func(g string) bool { return procedure.GroundTitle(g) == p.For }):
+	case p.Who != "" && isChosenGround(p.For):
 		// Here p.Who is the person who paused the clock, not the awaited party.
 		w = w.addPlain("等待" + p.For + "的结果，由 ").addStrong(p.Who).addPlain(" 登记")
 	case p.Who != "" && p.For != "":
@@ -207,6 +207,14 @@ func (s Situation) describePause() Sentence {
 		w = w.addPlain("，恢复后剩余 " + formatPeriod(p.Left.N, p.Left.Unit))
 	}
 	return w.addPlain("。" + citeBasis(procedure.Basis{Text: p.Basis})).build(TonePaused)
+}
+
+// isChosenGround reports whether a title is that of a ground for a pause that a person may give.
+func isChosenGround(title string) bool {
+	return slices.ContainsFunc(
+		procedure.PauseGrounds(),
+		func(g string) bool { return procedure.GroundTitle(g) == title },
+	)
 }
 
 // describeInForce returns the status of a case that took effect when it was filed. It goes on with the period or the

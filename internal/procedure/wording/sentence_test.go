@@ -143,7 +143,10 @@ func TestSituationSay(t *testing.T) {
 		},
 		{
 			name: "calendar days are named",
-			in:   Situation{State: procedure.Running, Open: []Pending{ask(street, &calendar.Left{Unit: calendar.Day, N: 2})}},
+			in: Situation{
+				State: procedure.Running,
+				Open:  []Pending{ask(street, &calendar.Left{Unit: calendar.Day, N: 2})},
+			},
 			want: "当前等待 **梧桐里街道办事处** 填报意见，**9月23日（周三）** 前，剩余 **2 日**。",
 			tone: ToneNormal,
 		},
@@ -259,7 +262,10 @@ func TestSituationSay(t *testing.T) {
 		},
 		{
 			name: "a wait that says 等待 itself",
-			in:   Situation{State: procedure.Executing, Waits: []procedure.Waiting{{For: "等待事项开始", AwaitedParty: "时间"}}},
+			in: Situation{
+				State: procedure.Executing,
+				Waits: []procedure.Waiting{{For: "等待事项开始", AwaitedParty: "时间"}},
+			},
 			want: "当前等待 **事项开始**。",
 			tone: ToneNormal,
 		},

@@ -27,59 +27,89 @@ func declaredIn(p procedure.Procedure, stage procedure.Stage) procedure.Stage {
 
 // newFlowchart draws the version of the election that p declares.
 func newFlowchart(p procedure.Procedure) *procedure.Graph {
-	rest := SharedSteps(p, nil, graph.Step(Handover), graph.Step(Leaders))
-	if p.Differences.Has(HandoverAfterReview) {
-		rest = stepsWithLateHandover(p)
-	}
-
 	g := graph.New(
 		graph.Together(graph.Step(Audit), graph.Step(MeetingNotice).When("由居民会议推选时", chosenByAssembly)),
 		graph.Step(Committee).Entry(),
 		graph.Step(Method),
 		graph.Optional(ChangeOrganisers),
-		rest,
+		drawVoteAndHandover(p),
 		graph.End(),
 	)
 	graph.Remove(g, IsFormerStep(p))
 	return g
 }
 
-// SharedSteps returns the steps from the registration of voters to the street's review, which a by-election has
-// too. hasRoll reports whether a case makes a roll of its own; nil means that all do. A repeated election may begin
-// at several of the steps. p is the version of the election to draw. besideReview are steps that run at the same
-// time as the review.
-func SharedSteps(p procedure.Procedure, hasRoll procedure.CaseTest, besideReview ...graph.Node) graph.Node {
-	review := graph.Step(Review).On(procedure.Object, Bar.Name).On(Recount, Count.Name)
-	if len(besideReview) > 0 {
-		review = graph.Together(append([]graph.Node{review}, besideReview...)...)
-	}
-	registration, roll := graph.Wait(WaitRegistration, "选民登记").In(Roll.Segment), graph.Step(Roll).Entry()
-	if hasRoll != nil {
-		registration, roll = registration.When("另行编制名单时", hasRoll), roll.When("另行编制名单时", hasRoll)
+// drawVoteAndHandover returns the steps from the registration of voters to the end of a regular election. The new
+// committee takes over, and has the leaders of the residents' groups chosen, while the street reviews the result.
+func drawVoteAndHandover(p procedure.Procedure) graph.Node {
+	if p.Differences.Has(HandoverAfterReview) {
+		return stepsWithLateHandover(p)
 	}
 
-	objections := graph.Step(Objections).Maybe().When("有申诉或更正时", nil)
-	if p.Differences.Has(ObjectionsByTask) {
-		objections = objectionsByTask()
-	}
-
-	place := graph.Step(Place).When("有变更或改期时", nil)
-	proxies := graph.Step(Proxies).When("有新增委托时", withProxies)
-	if p.Differences.Has(ArrangementsByTask) {
-		place, proxies = arrangementsByTask()
-	}
-
-	writeIns := graph.Step(WriteInVetting).When("另选人当选时", nil).If("名额未选满", Arrange.Name)
-	if len(besideReview) > 0 && waitsForChair(p.Differences) { // a by-election has no handover
+	writeIns := drawWriteIns()
+	if waitsForChair(p.Differences) {
 		writeIns = followedByAppointment(writeIns)
 	}
 
+	review := graph.Together(drawReview(), graph.Step(Handover), graph.Step(Leaders))
+	return drawVote(p, nil, writeIns, review)
+}
+
+// SharedSteps returns the steps from the registration of voters to the street's review, without a handover, as a
+// by-election has them. p is the version of the election to draw. hasRoll reports whether a case makes a roll of its
+// own; nil means that all do.
+func SharedSteps(p procedure.Procedure, hasRoll procedure.CaseTest) graph.Node {
+	return drawVote(p, hasRoll, drawWriteIns(), drawReview())
+}
+
+// drawWriteIns returns the step that checks the winners who were not on the ballot paper.
+func drawWriteIns() graph.Node {
+	return graph.Step(WriteInVetting).When("另选人当选时", nil).If("名额未选满", Arrange.Name)
+}
+
+// drawReview returns the street's review of the result.
+func drawReview() graph.Node {
+	return graph.Step(Review).On(procedure.Object, Bar.Name).On(Recount, Count.Name)
+}
+
+// drawRoll returns the registration of voters and the publication of their list.
+func drawRoll(hasRoll procedure.CaseTest) (registration, roll graph.Node) {
+	registration = graph.Wait(WaitRegistration, "选民登记").In(Roll.Segment)
+	roll = graph.Step(Roll).Entry()
+	if hasRoll == nil {
+		return registration, roll
+	}
+	return registration.When("另行编制名单时", hasRoll), roll.When("另行编制名单时", hasRoll)
+}
+
+// drawObjections returns the step that answers objections to the list of voters.
+func drawObjections(p procedure.Procedure) graph.Node {
+	if p.Differences.Has(ObjectionsByTask) {
+		return objectionsByTask()
+	}
+	return graph.Step(Objections).Maybe().When("有申诉或更正时", nil)
+}
+
+// drawArrangements returns the steps that publish the polling places and the proxies.
+func drawArrangements(p procedure.Procedure) (place, proxies graph.Node) {
+	if p.Differences.Has(ArrangementsByTask) {
+		return arrangementsByTask()
+	}
+	return graph.Step(Place).When("有变更或改期时", nil), graph.Step(Proxies).When("有新增委托时", withProxies)
+}
+
+// drawVote returns the steps from the registration of voters to the count, followed by writeIns and review. A repeated
+// election may begin at several of them.
+func drawVote(p procedure.Procedure, hasRoll procedure.CaseTest, writeIns, review graph.Node) graph.Node {
+	registration, roll := drawRoll(hasRoll)
+	place, proxies := drawArrangements(p)
 	partyElection := graph.WaitID(procedure.WaitChild)
+
 	return graph.Sequence(
 		registration,
 		roll.Also("", partyElection),
 		graph.Wait(WaitObjections, "申诉期").With(WaitRollAnswers).By("选民").Only(hasRoll),
-		objections.Then(Final.Name),
+		drawObjections(p).Then(Final.Name),
 
 		graph.Wait(procedure.WaitChild, "等待党组织换届").In(Nomination.Segment).
 			When("党组织先行换届时", followsPartyElection),

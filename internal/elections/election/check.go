@@ -10,8 +10,8 @@ import (
 
 // Codes of findings about a legal limit.
 const (
-	codeLate   = "election.late"   // a milestone is planned after the limit
-	codePassed = "election.passed" // the limit or the planned day has passed
+	CodeLate   = "election.late"   // a milestone is planned after the limit
+	CodePassed = "election.passed" // the limit or the planned day has passed
 )
 
 // formatDay formats a day, with its year if that is not the current one.
@@ -24,25 +24,25 @@ func (k *planner) checkDays() {
 	k.setEarliestDays()
 	for i, r := range k.rows {
 		s := k.milestones[i]
-		if k.draft.isWaived(s) && calendar.Later(s.Day, k.draft.Today).After(s.Latest) {
-			k.Warn(codeLate, r.key, "%s的最迟日期为%s（%s），街道负责人已同意逾期。",
-				r.title, k.formatDay(s.Latest), s.Basis.Text)
+		if k.draft.IsWaived(s) && calendar.Later(s.Day, k.draft.Today).After(s.Latest) {
+			k.Warn(CodeLate, r.Key, "%s的最迟日期为%s（%s），街道负责人已同意逾期。",
+				r.Title, k.formatDay(s.Latest), s.Basis.Text)
 			continue
 		}
-		if k.draft.isShortNotice(r, s) && !k.draft.needsWaiver(s) {
-			k.Findings = append(k.Findings, k.draft.describeShortNotice(s))
+		if k.draft.IsShortNotice(r, s) && !k.draft.needsWaiver(s) {
+			k.Findings = append(k.Findings, k.draft.DescribeShortNotice(s))
 			continue
 		}
 
 		switch {
-		case (r.limit != "" || r.after != "") && s.Day.After(s.Latest):
+		case (r.Limit != "" || r.after != "") && s.Day.After(s.Latest):
 			k.reportLate(r, s)
 		case r.next != "" && s.Day.After(k.latestBeforeNext(r)):
 			k.reportWrongOrder(r, s)
 		}
 
 		if r.act && s.Chosen && s.Off != "" {
-			k.Warn("election.day_off", r.key, "%s定于%s，当日为休息日（%s）。", r.title, k.formatDay(s.Day), s.Off)
+			k.Warn("election.day_off", r.Key, "%s定于%s，当日为休息日（%s）。", r.Title, k.formatDay(s.Day), s.Off)
 		}
 		if r.after == "" && !s.Chosen && s.Day.Before(k.draft.Today) {
 			k.reportPassed(r, s)
@@ -59,7 +59,7 @@ func (k *planner) checkDays() {
 		return
 	}
 
-	decision, nominees := k.milestone("decision"), k.milestone("nominees")
+	decision, nominees := k.milestone(decisionKey), k.milestone(nomineesKey)
 	if decision.Day.After(nominees.Day) {
 		k.Warn("election.objections_open", "decision",
 			"选民名单申诉可能到%s才能处理完毕，而被提名人名单于%s公布，建议提前公布选民名单。",
@@ -69,22 +69,22 @@ func (k *planner) checkDays() {
 
 // reportLate blocks a milestone after its legal limit, or warns if the law allows exceptions.
 // In a running election, a late milestone that is dated today is reported as overdue instead.
-func (k *planner) reportLate(r milestoneRule, s Milestone) {
-	if r.usual {
-		k.Warn(codeLate, r.key, "%s一般不晚于%s，特殊情况除外（%s）。", r.title, k.formatDay(s.Latest), s.Basis.Text)
+func (k *planner) reportLate(r Rule, s Milestone) {
+	if r.Usual {
+		k.Warn(CodeLate, r.Key, "%s一般不晚于%s，特殊情况除外（%s）。", r.Title, k.formatDay(s.Latest), s.Basis.Text)
 		return
 	}
 	switch {
-	case k.draft.Running && r.limit != "" && s.Day == k.draft.Today:
+	case k.draft.Running && r.Limit != "" && s.Day == k.draft.Today:
 		k.reportPassed(r, s)
 	case k.draft.needsWaiver(s):
-		k.Block(codeLate, r.key, "%s的最迟日期为%s，已无法按期完成（%s）。%s",
-			r.title, k.formatDay(s.Latest), s.Basis.Text, waiverHint)
-	case k.draft.Running && r.limit != "" && !s.Chosen:
-		k.Block(codeLate, r.key, "%s的最迟日期为%s，已无法按期完成，选举日须推迟（%s）。%s",
-			r.title, k.formatDay(s.Latest), s.Basis.Text, k.moveDayHint())
+		k.Block(CodeLate, r.Key, "%s的最迟日期为%s，已无法按期完成（%s）。%s",
+			r.Title, k.formatDay(s.Latest), s.Basis.Text, waiverHint)
+	case k.draft.Running && r.Limit != "" && !s.Chosen:
+		k.Block(CodeLate, r.Key, "%s的最迟日期为%s，已无法按期完成，选举日须推迟（%s）。%s",
+			r.Title, k.formatDay(s.Latest), s.Basis.Text, k.moveDayHint())
 	default:
-		k.Block(codeLate, r.key, "%s的最迟日期为%s（%s）。", r.title, k.formatDay(s.Latest), s.Basis.Text)
+		k.Block(CodeLate, r.Key, "%s的最迟日期为%s（%s）。", r.Title, k.formatDay(s.Latest), s.Basis.Text)
 	}
 }
 
@@ -101,41 +101,41 @@ func (k *planner) moveDayHint() string {
 
 // reportWrongOrder reports that the milestone s is not before its next milestone. The finding blocks the form, except
 // that it is only a warning if no legal rule prescribes that order and s is before election day.
-func (k *planner) reportWrongOrder(r milestoneRule, s Milestone) {
+func (k *planner) reportWrongOrder(r Rule, s Milestone) {
 	next := k.milestone(r.next)
 	if r.provision != "" {
 		r.order = k.pack.Local.Citation(r.provision)
 	}
 	switch {
 	case r.order != "":
-		k.Block("election.order", r.key, "%s须在%s（%s）前（%s）。",
-			r.title, next.Title, k.formatDay(next.Day), r.order)
+		k.Block("election.order", r.Key, "%s须在%s（%s）前（%s）。",
+			r.Title, next.Title, k.formatDay(next.Day), r.order)
 	case !s.Day.Before(k.draft.Day):
-		k.Block("election.order", r.key, "%s须在选举日前（%s）。", r.title, elections.LawCommittee)
+		k.Block("election.order", r.Key, "%s须在选举日前（%s）。", r.Title, elections.LawCommittee)
 	default:
-		k.Warn("election.order", r.key, "%s一般应早于%s（%s）。", r.title, next.Title, k.formatDay(next.Day))
+		k.Warn("election.order", r.Key, "%s一般应早于%s（%s）。", r.Title, next.Title, k.formatDay(next.Day))
 	}
 }
 
 // reportPassed reports a milestone not yet reached although its day is past. It blocks if the legal limit or election
 // day is past, or else warns. An election whose ballot is open only lacks its count.
-func (k *planner) reportPassed(r milestoneRule, s Milestone) {
+func (k *planner) reportPassed(r Rule, s Milestone) {
 	switch {
-	case r.key == Vote && k.draft.Counting:
-		k.Warn(codePassed, r.key, "%s的投票结果尚未确认。计票单核对一致后，由监票人确认。", k.formatDay(s.Day))
-	case r.key == Vote:
-		k.Block(codePassed, r.key, "选举日%s已过。%s", k.formatDay(s.Day), k.moveDayHint())
-	case r.key == Proxies.Name && k.draft.Running && s.Latest.Before(k.draft.Today):
-		k.Block(codePassed, r.key, "%s的最迟日期%s已过（%s）。不办理委托的，请提交空名单；需办理委托的，须推迟选举日。%s",
-			r.title, k.formatDay(s.Latest), s.Basis.Text, k.moveDayHint())
+	case r.Key == Vote && k.draft.Counting:
+		k.Warn(CodePassed, r.Key, "%s的投票结果尚未确认。计票单核对一致后，由监票人确认。", k.formatDay(s.Day))
+	case r.Key == Vote:
+		k.Block(CodePassed, r.Key, "选举日%s已过。%s", k.formatDay(s.Day), k.moveDayHint())
+	case r.Key == proxiesKey && k.draft.Running && s.Latest.Before(k.draft.Today):
+		k.Block(CodePassed, r.Key, "%s的最迟日期%s已过（%s）。不办理委托的，请提交空名单；需办理委托的，须推迟选举日。%s",
+			r.Title, k.formatDay(s.Latest), s.Basis.Text, k.moveDayHint())
 	case k.draft.isWaivable(s) && s.Latest.Before(k.draft.Today):
-		k.Block(codePassed, r.key, "%s的最迟日期%s已过（%s）。%s",
-			r.title, k.formatDay(s.Latest), s.Basis.Text, waiverHint)
-	case r.limit != "" && !r.usual && s.Latest.Before(k.draft.Today):
-		k.Block(codePassed, r.key, "%s的最迟日期%s已过，须推迟选举日（%s）。%s",
-			r.title, k.formatDay(s.Latest), s.Basis.Text, k.moveDayHint())
+		k.Block(CodePassed, r.Key, "%s的最迟日期%s已过（%s）。%s",
+			r.Title, k.formatDay(s.Latest), s.Basis.Text, waiverHint)
+	case r.Limit != "" && !r.Usual && s.Latest.Before(k.draft.Today):
+		k.Block(CodePassed, r.Key, "%s的最迟日期%s已过，须推迟选举日（%s）。%s",
+			r.Title, k.formatDay(s.Latest), s.Basis.Text, k.moveDayHint())
 	default:
-		k.Warn(codePassed, r.key, "%s的计划日期%s已过，请尽快办理或推迟选举日。", r.title, k.formatDay(s.Day))
+		k.Warn(CodePassed, r.Key, "%s的计划日期%s已过，请尽快办理或推迟选举日。", r.Title, k.formatDay(s.Day))
 	}
 }
 
@@ -149,10 +149,10 @@ func (k *planner) setEarliestDays() {
 		case r.next != "":
 			k.raiseEarliest(r.next, day.AddDays(1))
 		case r.of != "":
-			n, _ := k.figure(r.limit)
+			n, _ := k.figure(r.Limit)
 			k.raiseEarliest(r.of, day.AddDays(n))
 		}
-		k.raiseEarliest(r.key, k.draft.Today)
+		k.raiseEarliest(r.Key, k.draft.Today)
 	}
 }
 

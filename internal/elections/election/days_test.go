@@ -160,7 +160,7 @@ func TestMoveDay_AByElectionComesAfterItsAnnouncedNominations(t *testing.T) {
 	scheme := reachedMilestone{stage: SchemeStage, on: ch.today, electionDay: day(t, "2026-11-22")}
 	require.NoError(t, h.progress.recordStage(scheme))
 
-	last := h.progress.draft.Chosen[nominations.to]
+	last := h.progress.draft.Chosen[NominationWindow.To]
 	for moved, isRefused := range map[calendar.Date]bool{last: true, last.AddDays(1): false} {
 		_, tooSoon, err := ch.listShortenedPeriods(h, moved)
 		require.NoError(t, err)
@@ -220,4 +220,46 @@ func TestRoll_IsIrregularWhileVotersStillRegister(t *testing.T) {
 	c.on("2026-10-28").expect(Roll, counted)
 	c.on("2026-10-27").expect(Roll, counted, "doubt election.early_roll - 10月27日…公布…10月27日…截止")
 	require.True(t, slices.ContainsFunc(c.check(Roll, counted).Findings, procedure.Finding.IsIrregular))
+}
+
+func day(t testing.TB, s string) calendar.Date {
+	t.Helper()
+	if s == "" {
+		return calendar.Date{}
+	}
+	d, err := calendar.ParseDate(s)
+	require.NoError(t, err)
+	return d
+}
+
+func pack(t testing.TB) rules.Pack {
+	t.Helper()
+	p, err := rules.District{Province: "四川"}.Load(PackID)
+	require.NoError(t, err)
+	return p
+}
+
+func days(t testing.TB, pairs ...string) map[string]calendar.Date {
+	t.Helper()
+	m := map[string]calendar.Date{}
+	for i := 0; i < len(pairs); i += 2 {
+		m[pairs[i]] = day(t, pairs[i+1])
+	}
+	return m
+}
+
+func plan(t testing.TB, d Draft) Plan {
+	t.Helper()
+	p, err := MakePlan(calendar.Official(), d, pack(t))
+	require.NoError(t, err)
+	return p
+}
+
+// found lists level, code and step of the findings.
+func found(p Plan) []string {
+	out := []string{}
+	for _, f := range p.Findings {
+		out = append(out, string(f.Level)+" "+f.Code+" "+f.Field)
+	}
+	return out
 }

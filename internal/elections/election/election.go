@@ -225,7 +225,7 @@ var (
 			Writes:    []string{"people"},
 		},
 		RecusalRule: candidatesRecuse,
-		Basis:       procedure.DefaultBasis(provisionPreselection, "被提名人过多的，先预选"),
+		Basis:       procedure.DefaultBasis(ProvisionPreselection, "被提名人过多的，先预选"),
 		Seat:        organisers,
 		EscalateTo:  street,
 		Options:     singleSubmitOption("登记预选结果"),
@@ -585,3 +585,17 @@ func (f Form) offices() []rules.Contest {
 	}
 	return all
 }
+
+// The keys of rules without a number that a province may have written into law: see rules.Sources.
+const (
+	provisionOneOffice    = "one_office"
+	provisionRenomination = "renomination"
+	provisionStaff        = "staff"
+	provisionCertificates = "certificates"
+
+	// ProvisionVoid voids a vote with more ballots returned than issued.
+	ProvisionVoid = "void"
+)
+
+// PackID identifies the rule pack of elections, the table of legal periods and limits from which the plan is made.
+const PackID = "local.xw.election"

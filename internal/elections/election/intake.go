@@ -106,7 +106,7 @@ func (f Form) hasMilestone(milestone string, figures map[string]int64) bool {
 
 // HasCandidatesMeeting reports whether the figures that an election was filed with require the candidates' meeting.
 func HasCandidatesMeeting(figures map[string]int64) bool {
-	_, planned := figures[meetingFigure]
+	_, planned := figures[MeetingFigure]
 	return planned
 }
 

@@ -3,7 +3,6 @@ package election
 import (
 	"gongzhi/internal/elections"
 	"gongzhi/internal/procedure"
-	"gongzhi/rules"
 )
 
 // LateVetting is an optional step for an election whose vetting (the check that the nominees are eligible) is late.
@@ -11,7 +10,7 @@ import (
 // election day stays. Only a deadline that this product sets can be waived, never one that the law sets.
 var LateVetting = procedure.Stage{
 	Name:        "late_vetting",
-	Title:       "同意逾期审查",
+	Title:       WaiverTitle,
 	Segment:     "候选人",
 	Undated:     "资格审查逾期时办理",
 	Does:        "同意逾期完成资格审查并公布被提名人名单，选举日不变",
@@ -35,18 +34,3 @@ func lateVettingOptions() []procedure.Option {
 	options[1].Label, options[1].Said = "不同意逾期", "不同意逾期"
 	return options
 }
-
-// isWaivable reports whether the street's head may waive the limit of a milestone of a running election.
-func (d Draft) isWaivable(s Milestone) bool {
-	return d.Running && s.Key == Nominees.Name && s.Basis.Tag == rules.Default
-}
-
-// needsWaiver reports whether a milestone that is yet to come may be late only with the consent of the street's head.
-// He cannot be asked before the election has a day.
-func (d Draft) needsWaiver(s Milestone) bool { return d.isWaivable(s) && !s.Chosen && !d.DayOpen }
-
-// waiverHint says how to get that consent.
-var waiverHint = "请街道负责人在办件中办理「" + LateVetting.Title + "」，选举日不变；负责人不同意的，须办理「变更选举日」。"
-
-// isWaived reports whether the street's head has waived the limit of a milestone.
-func (d Draft) isWaived(s Milestone) bool { return d.VetsLate && d.isWaivable(s) }

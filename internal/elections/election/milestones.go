@@ -11,31 +11,37 @@ import (
 
 // The keys of milestones that other code refers to.
 const (
-	rollKey   = "roll"
+	RollKey   = "roll"
 	RollAgain = "roll_again"
 	Vote      = elections.VoteMilestone
 
 	meetingKey = "candidates_meeting"
+
+	// A milestone with which a stage ends has that stage's name.
+	decisionKey = "decision"
+	nomineesKey = "nominees"
+	proxiesKey  = "proxies"
+	handoverKey = "handover"
 )
 
-// meetingFigure is the key of the figure for the day on which residents meet the candidates. An election that was
+// MeetingFigure is the key of the figure for the day on which residents meet the candidates. An election that was
 // filed without it has no such milestone.
-const meetingFigure = "plan_candidates_meeting"
+const MeetingFigure = "plan_candidates_meeting"
 
-// milestoneRule says how the day of one milestone is found.
-type milestoneRule struct {
-	key, title string
+// Rule says how the day of one milestone is found.
+type Rule struct {
+	Key, Title string
 	// act marks a milestone at which an office must act. If it falls on a day off, it moves to the working day
 	// before. Other milestones ignore days off.
 	act bool
 	// plan is the key of the figure that says how many days before the election the milestone is proposed. If it is
 	// empty, the last lawful day is proposed.
 	plan string
-	// limit is the key of the figure that gives the last lawful day. It is counted back from the milestone that the
+	// Limit is the key of the figure that gives the last lawful day. It is counted back from the milestone that the
 	// field "of" names or, if that is empty, from the election day.
-	limit, of string
-	// usual marks a limit that the law sets aside in special cases (特殊情况除外).
-	usual bool
+	Limit, of string
+	// Usual marks a limit that the law sets aside in special cases (特殊情况除外).
+	Usual bool
 	// through makes the milestone the first day of a period, and names the milestone that ends it.
 	through string
 	// next names the milestone that must come later. If same is set, it may also be on the same day. order cites the
@@ -52,172 +58,167 @@ type milestoneRule struct {
 	basis string
 }
 
-// isChoosable reports whether users may choose the milestone's day: any but the vote and the last days for roll
+// IsChoosable reports whether users may choose the milestone's day: any but the vote and the last days for roll
 // objections and their decision.
-func (r milestoneRule) isChoosable() bool {
-	return r.key != Vote && r.key != "objection" && r.key != "decision"
+func (r Rule) IsChoosable() bool {
+	return r.Key != Vote && r.Key != "objection" && r.Key != decisionKey
 }
 
-// The keys of rules without a number that a province may have written into law: see rules.Sources.
+// The keys of rules on the order of milestones that a province may have written into law: see rules.Sources.
 const (
-	provisionAudit        = "audit"
-	provisionMethod       = "method"
-	provisionOneOffice    = "one_office"
-	provisionPreselection = "preselection"
-	provisionRenomination = "renomination"
-	provisionStaff        = "staff"
-	provisionCertificates = "certificates"
-	// ProvisionVoid voids a vote with more ballots returned than issued.
-	ProvisionVoid = "void"
+	provisionAudit  = "audit"
+	provisionMethod = "method"
+	// ProvisionPreselection puts a preselection before the final list of candidates.
+	ProvisionPreselection = "preselection"
 )
 
-// allMilestoneRules lists the milestones in the order in which people go through them. again adds the second
+// AllRules lists the milestones in the order in which people go through them. again adds the second
 // publication of the roll.
-func allMilestoneRules(again bool) []milestoneRule {
-	roll := rollKey
-	all := []milestoneRule{
-		{key: "programme", title: "部署选举，印发工作方案", act: true, plan: "plan_programme", next: "meeting_notice"},
+func AllRules(again bool) []Rule {
+	roll := RollKey
+	all := []Rule{
+		{Key: "programme", Title: "部署选举，印发工作方案", act: true, plan: "plan_programme", next: "meeting_notice"},
 		{
-			key:       "audit",
-			title:     "公布离任审计结果",
+			Key:       "audit",
+			Title:     "公布离任审计结果",
 			act:       true,
 			plan:      "plan_audit",
 			next:      "committee",
 			provision: provisionAudit,
 		},
 		{
-			key:   "meeting_notice",
-			title: "通知居民会议（由居民会议推选选举委员会的）",
+			Key:   "meeting_notice",
+			Title: "通知居民会议（由居民会议推选选举委员会的）",
 			act:   true,
-			limit: "meeting_notice",
+			Limit: "meeting_notice",
 			of:    "committee",
-			usual: true,
+			Usual: true,
 		},
-		{key: "committee", title: "推选居民选举委员会", act: true, plan: "plan_committee", next: "method"},
+		{Key: "committee", Title: "推选居民选举委员会", act: true, plan: "plan_committee", next: "method"},
 		{
-			key:       "method",
-			title:     "通过选举办法",
+			Key:       "method",
+			Title:     "通过选举办法",
 			act:       true,
 			plan:      "plan_method",
 			next:      "registration_from",
 			provision: provisionMethod,
 		},
 		{
-			key:     "registration_from",
-			title:   "选民登记第一天",
+			Key:     "registration_from",
+			Title:   "选民登记第一天",
 			plan:    "plan_registration_from",
 			through: "registration_to",
 			next:    "registration_to",
 			same:    true,
 		},
-		{key: "registration_to", title: "选民登记最后一天", plan: "plan_registration_to", next: rollKey},
+		{Key: "registration_to", Title: "选民登记最后一天", plan: "plan_registration_to", next: RollKey},
 		{
-			key:   rollKey,
-			title: "公布选民名单",
+			Key:   RollKey,
+			Title: "公布选民名单",
 			act:   true,
 			plan:  "plan_roll",
-			limit: "roll_notice",
+			Limit: "roll_notice",
 			next:  "nomination_from",
 		},
 	}
 
 	if again {
 		roll = RollAgain
-		all = append(all, milestoneRule{
-			key:   RollAgain,
-			title: "重新核实并公布选民名单",
+		all = append(all, Rule{
+			Key:   RollAgain,
+			Title: "重新核实并公布选民名单",
 			act:   true,
 			plan:  "plan_roll",
-			limit: "roll_notice",
+			Limit: "roll_notice",
 			next:  Vote,
 		})
 	}
 
 	return append(all,
-		milestoneRule{key: "objection", title: "对选民名单提出申诉的最后一天", after: roll, within: "roll_objection"},
-		milestoneRule{
-			key:    "decision",
-			title:  "对申诉作出处理决定的最后一天",
+		Rule{Key: "objection", Title: "对选民名单提出申诉的最后一天", after: roll, within: "roll_objection"},
+		Rule{
+			Key:    decisionKey,
+			Title:  "对申诉作出处理决定的最后一天",
 			after:  "objection",
 			within: "objection_decision",
 		},
-		milestoneRule{
-			key:     "nomination_from",
-			title:   "提名候选人第一天",
+		Rule{
+			Key:     "nomination_from",
+			Title:   "提名候选人第一天",
 			plan:    "plan_nomination_from",
 			through: "nomination_to",
 			next:    "nomination_to",
 			same:    true,
 		},
-		milestoneRule{key: "nomination_to", title: "提名候选人最后一天", plan: "plan_nomination_to", next: "vetting"},
-		milestoneRule{
-			key:   "vetting",
-			title: "资格审查结束",
+		Rule{Key: "nomination_to", Title: "提名候选人最后一天", plan: "plan_nomination_to", next: "vetting"},
+		Rule{
+			Key:   "vetting",
+			Title: "资格审查结束",
 			act:   true,
 			plan:  "plan_vetting",
-			next:  "nominees",
+			next:  nomineesKey,
 			same:  true,
 		},
-		milestoneRule{
-			key:   "nominees",
-			title: "公布被提名人名单",
+		Rule{
+			Key:   nomineesKey,
+			Title: "公布被提名人名单",
 			act:   true,
 			plan:  "plan_nominees",
-			limit: "nominees_notice",
+			Limit: "nominees_notice",
 			next:  "preselection",
 		},
-		milestoneRule{
-			key:       "preselection",
-			title:     "预选（被提名人过多的）",
+		Rule{
+			Key:       "preselection",
+			Title:     "预选（被提名人过多的）",
 			act:       true,
 			plan:      "plan_preselection",
 			next:      "final",
-			provision: provisionPreselection,
+			provision: ProvisionPreselection,
 		},
-		milestoneRule{
-			key:   "final",
-			title: "公布正式候选人名单",
+		Rule{
+			Key:   "final",
+			Title: "公布正式候选人名单",
 			act:   true,
 			plan:  "plan_final",
-			limit: "final_notice",
+			Limit: "final_notice",
 			next:  meetingKey,
 		},
-		milestoneRule{
-			key:   "place",
-			title: "公布投票时间、地点和方式",
+		Rule{
+			Key:   "place",
+			Title: "公布投票时间、地点和方式",
 			act:   true,
 			plan:  "plan_place",
-			limit: "place_notice",
+			Limit: "place_notice",
 			next:  Vote,
 		},
-		milestoneRule{
-			key:   "proxies",
-			title: "公布委托投票名单",
+		Rule{
+			Key:   proxiesKey,
+			Title: "公布委托投票名单",
 			act:   true,
 			plan:  "plan_proxies",
-			limit: "proxies_notice",
+			Limit: "proxies_notice",
 			next:  Vote,
 		},
 		// The meeting may be on a day off, when residents have time to attend.
-		milestoneRule{
-			key:   meetingKey,
-			title: "组织候选人与居民见面",
-			plan:  meetingFigure,
+		Rule{
+			Key:   meetingKey,
+			Title: "组织候选人与居民见面",
+			plan:  MeetingFigure,
 			next:  Vote,
 			order: elections.LawCommittee + "第十八条",
 		},
-		milestoneRule{key: Vote, title: "投票、计票，当场公布结果", basis: elections.LawCommittee + "第十九条"},
-		milestoneRule{
-			key:    elections.SecondBallotMilestone,
-			title:  "另行选举的最后一天",
+		Rule{Key: Vote, Title: "投票、计票，当场公布结果", basis: elections.LawCommittee + "第十九条"},
+		Rule{
+			Key:    elections.SecondBallotMilestone,
+			Title:  "另行选举的最后一天",
 			after:  Vote,
 			within: "second_ballot",
 			fixed:  true,
 		},
-		milestoneRule{key: "handover", title: "移交工作和选举档案的最后一天", after: Vote, within: "handover"},
-		milestoneRule{
-			key:    "leaders",
-			title:  "推选居民小组长、居务监督委员会的最后一天",
+		Rule{Key: handoverKey, Title: "移交工作和选举档案的最后一天", after: Vote, within: "handover"},
+		Rule{
+			Key:    "leaders",
+			Title:  "推选居民小组长、居务监督委员会的最后一天",
 			after:  Vote,
 			within: "leaders",
 		},
@@ -226,12 +227,12 @@ func allMilestoneRules(again bool) []milestoneRule {
 
 // byElectionMilestones returns the milestones of a by-election: no handover, and no registration unless it has its own
 // roll.
-func byElectionMilestones(all []milestoneRule, enrolled bool) []milestoneRule {
+func byElectionMilestones(all []Rule, enrolled bool) []Rule {
 	first := "nomination_from"
 	if enrolled {
 		first = "registration_from"
 	}
-	from := slices.IndexFunc(all, func(r milestoneRule) bool { return r.key == first })
-	to := slices.IndexFunc(all, func(r milestoneRule) bool { return r.key == elections.SecondBallotMilestone })
+	from := slices.IndexFunc(all, func(r Rule) bool { return r.Key == first })
+	to := slices.IndexFunc(all, func(r Rule) bool { return r.Key == elections.SecondBallotMilestone })
 	return all[from : to+1]
 }

@@ -134,15 +134,15 @@ func (ch *checker) listShortenedPeriods(h *history, day calendar.Date) (p progre
 		return p, nil, err
 	}
 
-	if last, announced := p.draft.Chosen[nominations.to]; announced && !day.After(last) {
+	if last, announced := p.draft.Chosen[NominationWindow.To]; announced && !day.After(last) {
 		tooSoon = append(tooSoon, "已公布的提名于"+last.Long()+"截止，选举日须在提名截止之后")
 	}
 
 	plan, err := p.plan(day, ch.today)
-	for _, r := range p.draft.milestoneRules(p.draft.Renewed) {
-		s, planned := plan.Step(r.key)
-		isLegalPeriod := r.limit != "" && !r.usual && s.Basis.Tag != rules.Default
-		if !planned || h.isInherited(r.key) || !isLegalPeriod || !ch.form.hasMilestone(r.key, h.figures) {
+	for _, r := range p.draft.Rules(p.draft.Renewed) {
+		s, planned := plan.Step(r.Key)
+		isLegalPeriod := r.Limit != "" && !r.Usual && s.Basis.Tag != rules.Default
+		if !planned || h.isInherited(r.Key) || !isLegalPeriod || !ch.form.hasMilestone(r.Key, h.figures) {
 			continue
 		}
 
@@ -157,7 +157,7 @@ func (ch *checker) listShortenedPeriods(h *history, day calendar.Date) (p progre
 			when = "为" + s.Day.Long()
 		}
 		tooSoon = append(tooSoon,
-			r.title+when+"，距选举日不足 "+formatNumber(int64(s.Latest.DaysUntil(day)))+" 日（"+s.Basis.Text+"）")
+			r.Title+when+"，距选举日不足 "+formatNumber(int64(s.Latest.DaysUntil(day)))+" 日（"+s.Basis.Text+"）")
 	}
 
 	return p, tooSoon, err
@@ -167,7 +167,7 @@ func (ch *checker) listShortenedPeriods(h *history, day calendar.Date) (p progre
 func (ch *checker) refuseDay(h *history, why []string) error {
 	found := procedure.Finding{
 		Level:   procedure.Block,
-		Code:    codeLate,
+		Code:    CodeLate,
 		Field:   "day",
 		Message: strings.Join(slices.Compact(why), "；"),
 	}
@@ -193,7 +193,7 @@ func (f Facts) Due(stage string) calendar.Date {
 		return again
 	}
 	if stage == Nomination.Name {
-		return f.Days[nominations.to]
+		return f.Days[NominationWindow.To]
 	}
 	if place := f.Days[Place.Name]; !f.Has(ArrangementsByTask) && stage == Final.Name && place.Before(f.Days[stage]) {
 		return place

@@ -61,7 +61,7 @@ func (h *history) describeMove(moved progress, day, today calendar.Date) (*Move,
 	for _, step := range plan.Steps {
 		former, _ := was.Step(step.Key)
 		forecast, isForecast := forecastDates[step.Key]
-		isAnnouncedPeriod := (isWindowBound(step.Key) && step.Chosen) ||
+		isAnnouncedPeriod := (IsWindowBound(step.Key) && step.Chosen) ||
 			(step.Key == "objection" && hasRoll && !renewsRoll)
 		switch {
 		case isForecast && !step.Chosen && slices.Contains(h.published, forecast.notice):

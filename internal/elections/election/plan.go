@@ -10,9 +10,6 @@ import (
 // This file is the entry point for computing an election's timetable (the plan). Each dated step, called a milestone,
 // is counted from the election day.
 
-// PackID identifies the rule pack of elections, the table of legal periods and limits from which the plan is made.
-const PackID = "local.xw.election"
-
 // Draft is the input of MakePlan.
 type Draft struct {
 	// Day is the election day (选举日): all others are counted from it.
@@ -64,14 +61,14 @@ func MakePlan(cal *calendar.Calendar, d Draft, pack rules.Pack) (Plan, error) {
 	}
 
 	k := planner{cal: cal, draft: d, pack: pack, at: map[string]int{}, Findings: procedure.Findings{}}
-	k.rows = d.milestoneRules(d.Renewed || k.rollValidUntil().Before(d.Day))
+	k.rows = d.Rules(d.Renewed || k.rollValidUntil().Before(d.Day))
 	k.milestones = make([]Milestone, len(k.rows))
 	for i, r := range k.rows {
-		k.at[r.key] = i
+		k.at[r.Key] = i
 	}
 
 	for key, day := range d.Chosen {
-		if i, known := k.at[key]; (known && !k.rows[i].isChoosable()) || (!known && key != RollAgain) ||
+		if i, known := k.at[key]; (known && !k.rows[i].IsChoosable()) || (!known && key != RollAgain) ||
 			!isPlannable(day) {
 			return Plan{}, procedure.Errorf(procedure.Invalid, "election.step", "“%.40s”的日期不可选择或无效。",
 				key)
@@ -85,8 +82,8 @@ func MakePlan(cal *calendar.Calendar, d Draft, pack rules.Pack) (Plan, error) {
 	}
 
 	if d.Running {
-		k.delayWindow(registration)
-		k.delayWindow(nominations)
+		k.delayWindow(RegistrationWindow)
+		k.delayWindow(NominationWindow)
 	}
 	for i := range k.rows {
 		if k.rows[i].after != "" {
@@ -101,12 +98,12 @@ func MakePlan(cal *calendar.Calendar, d Draft, pack rules.Pack) (Plan, error) {
 	return Plan{Steps: k.milestones, Findings: k.Findings, RollHolds: k.rollValidUntil(), Calendar: cal.Version()}, nil
 }
 
-// milestoneRules returns the rules for the draft's milestones. again adds the second publication of the roll.
-func (d Draft) milestoneRules(again bool) []milestoneRule {
+// Rules returns the rules for the draft's milestones. again adds the second publication of the roll.
+func (d Draft) Rules(again bool) []Rule {
 	if d.Partial {
-		return byElectionMilestones(allMilestoneRules(again), d.Enrolled)
+		return byElectionMilestones(AllRules(again), d.Enrolled)
 	}
-	return allMilestoneRules(again)
+	return AllRules(again)
 }
 
 // isPlannable reports whether a day is valid and within the years that the calendar can count.

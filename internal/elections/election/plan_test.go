@@ -13,48 +13,6 @@ import (
 	"gongzhi/rules"
 )
 
-func day(t testing.TB, s string) calendar.Date {
-	t.Helper()
-	if s == "" {
-		return calendar.Date{}
-	}
-	d, err := calendar.ParseDate(s)
-	require.NoError(t, err)
-	return d
-}
-
-func pack(t testing.TB) rules.Pack {
-	t.Helper()
-	p, err := rules.District{Province: "四川"}.Load(PackID)
-	require.NoError(t, err)
-	return p
-}
-
-func plan(t testing.TB, d Draft) Plan {
-	t.Helper()
-	p, err := MakePlan(calendar.Official(), d, pack(t))
-	require.NoError(t, err)
-	return p
-}
-
-func days(t testing.TB, pairs ...string) map[string]calendar.Date {
-	t.Helper()
-	m := map[string]calendar.Date{}
-	for i := 0; i < len(pairs); i += 2 {
-		m[pairs[i]] = day(t, pairs[i+1])
-	}
-	return m
-}
-
-// found lists level, code and step of the findings.
-func found(p Plan) []string {
-	out := []string{}
-	for _, f := range p.Findings {
-		out = append(out, string(f.Level)+" "+f.Code+" "+f.Field)
-	}
-	return out
-}
-
 // TestCalendars holds two elections day by day: one across the National Day break, one across the Spring Festival.
 func TestCalendars(t *testing.T) {
 	t.Parallel()
@@ -132,7 +90,7 @@ func TestRollOnTheLastDay(t *testing.T) {
 	} {
 		p := plan(t, Draft{
 			Day:    day(t, tc[0]),
-			Chosen: days(t, rollKey, tc[1], "nomination_from", tc[1], "nomination_to", tc[1]),
+			Chosen: days(t, RollKey, tc[1], "nomination_from", tc[1], "nomination_to", tc[1]),
 		})
 		objection, _ := p.Step("objection")
 		decision, _ := p.Step("decision")
@@ -291,7 +249,7 @@ func TestFindings(t *testing.T) {
 func TestPostponed(t *testing.T) {
 	t.Parallel()
 	first := day(t, "2026-11-22")
-	draft := Draft{Day: first.AddDays(30), RollFor: first, Chosen: days(t, rollKey, "2026-10-28")}
+	draft := Draft{Day: first.AddDays(30), RollFor: first, Chosen: days(t, RollKey, "2026-10-28")}
 	p := plan(t, draft)
 	require.Equal(t, "2026-12-22", p.RollHolds.String())
 	_, again := p.Step(RollAgain)
@@ -306,7 +264,7 @@ func TestPostponed(t *testing.T) {
 	require.Equal(t, []string{"2026-11-27", "2026-12-03"}, []string{roll.Day.String(), roll.Latest.String()})
 	objection, _ = later.Step("objection")
 	require.Equal(t, "2026-12-02", objection.Day.String())
-	old, _ := later.Step(rollKey)
+	old, _ := later.Step(RollKey)
 	require.Equal(t, "2026-10-28", old.Day.String(), "what was published stays")
 	require.Equal(t, []string{"warn election.roll_again roll_again"}, found(later))
 	require.Contains(t, later.Findings[0].Message, "超过 30 日，选民名单须重新核实并公布（四川省城市居民委员会选举条例第十七条）")
@@ -321,7 +279,7 @@ func TestPostponed(t *testing.T) {
 
 func TestAnotherDay(t *testing.T) {
 	t.Parallel()
-	draft := Draft{Day: day(t, "2026-11-22"), Chosen: days(t, rollKey, "2026-10-28")}
+	draft := Draft{Day: day(t, "2026-11-22"), Chosen: days(t, RollKey, "2026-10-28")}
 	p := plan(t, draft)
 	require.Empty(t, p.Moves(p))
 	draft.Day = day(t, "2026-11-15")
@@ -333,7 +291,7 @@ func TestAnotherDay(t *testing.T) {
 	}
 
 	require.Contains(t, keys, "final")
-	require.NotContains(t, keys, rollKey, "a published roll does not move")
+	require.NotContains(t, keys, RollKey, "a published roll does not move")
 	require.Contains(t, found(sooner), "block election.late roll", "and is now too late")
 	require.Equal(t, "公布正式候选人名单：2026年11月16日（周一） → 2026年11月9日（周一）", move(t, p.Moves(sooner), "final").String())
 	require.Equal(t, "甲：新增，2026年11月9日（周一）", schedule.DayMove{Title: "甲", To: day(t, "2026-11-09")}.String())
@@ -406,7 +364,7 @@ func TestRefusals(t *testing.T) {
 		"an absurd year":    {Draft{Day: calendar.Date{Year: 9999, Month: 2, Day: 1}}, "election.day"},
 		"a roll for no day": {Draft{Day: day(t, "2026-11-22"), RollFor: calendar.Date{Year: 1}}, "election.day"},
 		"a step long ago": {
-			Draft{Day: day(t, "2026-11-22"), Chosen: days(t, rollKey, "1026-11-01")},
+			Draft{Day: day(t, "2026-11-22"), Chosen: days(t, RollKey, "1026-11-01")},
 			"election.step",
 		},
 		"an unknown step": {
@@ -421,7 +379,7 @@ func TestRefusals(t *testing.T) {
 			Draft{Day: day(t, "2026-11-22"), Chosen: days(t, Vote, "2026-11-01")},
 			"election.step",
 		},
-		"a step without its day": {Draft{Day: day(t, "2026-11-22"), Chosen: days(t, rollKey, "")}, "election.step"},
+		"a step without its day": {Draft{Day: day(t, "2026-11-22"), Chosen: days(t, RollKey, "")}, "election.step"},
 	} {
 		_, err := MakePlan(calendar.Official(), tc.draft, pack(t))
 		var refusal *procedure.Error
@@ -445,20 +403,20 @@ func TestWhatAPlanSaysOfALateOrPastDay(t *testing.T) {
 	}{
 		"a draft chooses today, too late": {
 			today:  "2026-11-03",
-			key:    rollKey,
+			key:    RollKey,
 			chosen: "2026-11-03",
 			want:   []string{"block election.late roll 最迟日期为11月2日"},
 		},
 		"a case acts today, too late": {
 			today:     "2026-11-03",
-			key:       rollKey,
+			key:       RollKey,
 			chosen:    "2026-11-03",
 			isRunning: true,
 			want:      []string{"block election.passed roll 最迟日期11月2日"},
 		},
 		"a case has acted too late": {
 			today:     "2026-11-04",
-			key:       rollKey,
+			key:       RollKey,
 			chosen:    "2026-11-03",
 			isRunning: true,
 			want:      []string{"block election.late roll 最迟日期为11月2日"},
@@ -500,8 +458,8 @@ func TestADelayedWindowMovesNoDayThatIsOnRecord(t *testing.T) {
 		Day:     day(t, "2026-11-22"),
 		Today:   day(t, "2026-10-26"),
 		Running: true,
-		Chosen:  days(t, rollKey, "2026-10-26"),
+		Chosen:  days(t, RollKey, "2026-10-26"),
 	})
-	roll, _ := p.Step(rollKey)
+	roll, _ := p.Step(RollKey)
 	require.Equal(t, "2026-10-26", roll.Day.String())
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/elections"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/schedule"
 	"gongzhi/rules"
@@ -18,7 +19,7 @@ type planner struct {
 	cal        *calendar.Calendar
 	draft      Draft
 	pack       rules.Pack
-	rows       []milestoneRule
+	rows       []Rule
 	milestones []Milestone
 	at         map[string]int // the index in rows and milestones, by milestone key
 	procedure.Findings
@@ -66,8 +67,8 @@ func (k *planner) planBackward(i int) {
 	bound := k.latestBeforeNext(r)
 
 	s.Latest = bound
-	if r.limit != "" {
-		n, basis := k.figure(r.limit)
+	if r.Limit != "" {
+		n, basis := k.figure(r.Limit)
 		s.Latest, s.Basis = k.limitOrigin(r).AddDays(-n), basis
 	}
 
@@ -78,8 +79,8 @@ func (k *planner) planBackward(i int) {
 	}
 	isDayOpen := !k.draft.Running || k.draft.DayOpen
 	if isDayOpen && !bound.IsZero() && bound.Before(counted) {
-		k.Warn("election.crowded", r.key, "%s提前至%s：后续环节为避开休息日而提前，日程较紧，建议提早启动。",
-			r.title, k.formatDay(day))
+		k.Warn("election.crowded", r.Key, "%s提前至%s：后续环节为避开休息日而提前，日程较紧，建议提早启动。",
+			r.Title, k.formatDay(day))
 	}
 
 	k.assignDay(i, day)
@@ -92,8 +93,8 @@ func (k *planner) countBack(i int) calendar.Date {
 	s.Basis = procedure.Basis{Text: r.basis, Tag: rules.TextRead}
 	if r.plan == "" {
 		s.Counted = k.limitOrigin(r)
-		if r.limit != "" {
-			n, _ := k.figure(r.limit)
+		if r.Limit != "" {
+			n, _ := k.figure(r.Limit)
 			s.Counted = s.Counted.AddDays(-n)
 		}
 		return s.Counted
@@ -102,7 +103,7 @@ func (k *planner) countBack(i int) calendar.Date {
 	n, basis := k.figure(r.plan)
 	s.Basis = basis
 	from := k.draft.Day
-	if i <= k.at[rollKey] { // what led to the published roll does not happen again
+	if i <= k.at[RollKey] { // what led to the published roll does not happen again
 		from = k.rollElectionDay()
 	}
 	if r.through != "" { // a window keeps its length
@@ -115,7 +116,7 @@ func (k *planner) countBack(i int) calendar.Date {
 }
 
 // limitOrigin returns the day from which a milestone's legal limit is counted back.
-func (k *planner) limitOrigin(r milestoneRule) calendar.Date {
+func (k *planner) limitOrigin(r Rule) calendar.Date {
 	if r.of != "" {
 		return k.milestone(r.of).Day
 	}
@@ -123,7 +124,7 @@ func (k *planner) limitOrigin(r milestoneRule) calendar.Date {
 }
 
 // latestBeforeNext returns the last day that keeps a milestone in order with its next milestone; zero if it has none.
-func (k *planner) latestBeforeNext(r milestoneRule) calendar.Date {
+func (k *planner) latestBeforeNext(r Rule) calendar.Date {
 	switch {
 	case r.next == "":
 		return calendar.Date{}
@@ -139,12 +140,12 @@ func (k *planner) planForward(i int) {
 	r, s := k.rows[i], &k.milestones[i]
 	n, basis := k.figure(r.within)
 	from := k.milestone(r.after).Day
-	switch r.key {
+	switch r.Key {
 	case "objection":
-		from = k.draft.periodStart(from, k.draft.RollTypedOn)
-	case Objections.Name:
+		from = k.draft.PeriodStart(from, k.draft.RollTypedOn)
+	case decisionKey:
 		from = calendar.Later(from, k.draft.RollTypedOn)
-	case Handover.Name, Leaders.Name:
+	case handoverKey, elections.LeadersStage:
 		from = calendar.Later(from, k.draft.LastBallot)
 	}
 
@@ -168,8 +169,8 @@ func (k *planner) planForward(i int) {
 	k.assignDay(i, s.Latest)
 }
 
-// periodStart returns the day from which the periods of a notice count, given the days of its posting and its entry.
-func (d Draft) periodStart(posted, typed calendar.Date) calendar.Date {
+// PeriodStart returns the day from which the periods of a notice count, given the days of its posting and its entry.
+func (d Draft) PeriodStart(posted, typed calendar.Date) calendar.Date {
 	if d.CountsFromEntry {
 		return calendar.Later(posted, typed)
 	}
@@ -179,10 +180,10 @@ func (d Draft) periodStart(posted, typed calendar.Date) calendar.Date {
 // assignDay fills in milestone i, with the day that the draft has chosen for it or else with day.
 func (k *planner) assignDay(i int, day calendar.Date) {
 	r, s := k.rows[i], &k.milestones[i]
-	s.Key = r.key
-	s.Title = r.title
+	s.Key = r.Key
+	s.Title = r.Title
 	s.Day = day
-	if chosen, ok := k.draft.Chosen[r.key]; ok {
+	if chosen, ok := k.draft.Chosen[r.Key]; ok {
 		s.Day, s.Chosen = chosen, true
 	}
 	s.Off = k.cal.DayOff(s.Day)

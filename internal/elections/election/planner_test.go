@@ -77,7 +77,7 @@ func TestOnlyThePlatformsLimitForTheNomineesCanBeWaived(t *testing.T) {
 		s.Key, s.Basis.Tag = key, tag
 		return s
 	}
-	require.True(t, waived.isWaived(milestone(Nominees.Name, rules.Default)))
-	require.False(t, waived.isWaived(milestone(Nominees.Name, rules.TextRead)))
-	require.False(t, waived.isWaived(milestone(Final.Name, rules.Default)))
+	require.True(t, waived.IsWaived(milestone(Nominees.Name, rules.Default)))
+	require.False(t, waived.IsWaived(milestone(Nominees.Name, rules.TextRead)))
+	require.False(t, waived.IsWaived(milestone(Final.Name, rules.Default)))
 }

@@ -213,7 +213,7 @@ func (ch *checker) collectPreVotes(wanted []PreVotes) []PreVotes {
 
 // checkPreCount checks that the votes are possible, and that as many took part as an election needs (四川 art. 22).
 func (ch *checker) checkPreCount(contests []rules.Contest, rows []PreVotes) {
-	f, law := ch.form, ch.sources.Citation(provisionPreselection)
+	f, law := ch.form, ch.sources.Citation(ProvisionPreselection)
 	enough, least := rules.Election{Mode: f.Mode, Voters: f.Voters}.Quorate(f.PreReturned)
 	switch {
 	case f.PreIssued < 1:
@@ -359,7 +359,7 @@ func (ch *checker) checkVoteOrder(h *history) {
 			if at >= 0 {
 				ch.Block("election.vote_order", "people",
 					"预选时%s的得票多于%s，须优先列为候选人（%s）。该人员已退出的，请列入“退出的候选人”",
-					next.Name, ch.form.People[at].Name, ch.sources.Citation(provisionPreselection))
+					next.Name, ch.form.People[at].Name, ch.sources.Citation(ProvisionPreselection))
 				break
 			}
 		}

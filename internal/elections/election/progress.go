@@ -65,9 +65,9 @@ func (p *progress) recordStage(milestone reachedMilestone) error {
 	switch stage {
 	case Method.Name:
 		chosen[stage] = on
-		return p.fixWindows(milestone, registration)
+		return p.fixWindows(milestone, RegistrationWindow)
 	case SchemeStage:
-		return p.fixWindows(milestone, registration, nominations)
+		return p.fixWindows(milestone, RegistrationWindow, NominationWindow)
 	case Roll.Name:
 		return p.recordRollPublication(milestone)
 	case MoveDay.Name, NewDay.Name:
@@ -75,8 +75,8 @@ func (p *progress) recordStage(milestone reachedMilestone) error {
 		delete(chosen, Proxies.Name)
 		p.judgeRoll(day)
 	default:
-		if slices.ContainsFunc(p.draft.milestoneRules(false), func(r milestoneRule) bool {
-			return r.key == stage && r.isChoosable()
+		if slices.ContainsFunc(p.draft.Rules(false), func(r Rule) bool {
+			return r.Key == stage && r.IsChoosable()
 		}) {
 			chosen[stage] = on
 		}
@@ -104,26 +104,26 @@ func (p *progress) judgeRoll(day calendar.Date) {
 func (p *progress) recordRollPublication(milestone reachedMilestone) error {
 	chosen, on := p.draft.Chosen, milestone.on
 	p.draft.RollFor, p.draft.RollTypedOn = milestone.electionDay, milestone.typedOn
-	if _, again := chosen[rollKey]; again {
+	if _, again := chosen[RollKey]; again {
 		chosen[RollAgain] = on
 		p.draft.Renewed = true
 		p.republished = on
 		return nil
 	}
-	chosen[rollKey] = on
-	start := p.draft.periodStart(on, milestone.typedOn)
-	if from, announced := chosen[nominations.from]; announced && from.Before(start) {
-		delete(chosen, nominations.from)
-		delete(chosen, nominations.to)
+	chosen[RollKey] = on
+	start := p.draft.PeriodStart(on, milestone.typedOn)
+	if from, announced := chosen[NominationWindow.From]; announced && from.Before(start) {
+		delete(chosen, NominationWindow.From)
+		delete(chosen, NominationWindow.To)
 		p.shifted = true
 	}
-	return p.fixWindows(milestone, nominations)
+	return p.fixWindows(milestone, NominationWindow)
 }
 
 // fixWindows plans the election as of a milestone, and stores each window's first and last day in p.draft.Chosen. A
 // window that was announced on paper first has the days that it had there. With Draft.CountsFromEntry it ends no
 // earlier than if it had been announced only here.
-func (p *progress) fixWindows(milestone reachedMilestone, windows ...window) error {
+func (p *progress) fixWindows(milestone reachedMilestone, windows ...Window) error {
 	if milestone.electionDay.IsZero() {
 		return nil
 	}
@@ -134,20 +134,20 @@ func (p *progress) fixWindows(milestone reachedMilestone, windows ...window) err
 	}
 
 	for _, w := range windows {
-		from, planned := plan.Step(w.from)
+		from, planned := plan.Step(w.From)
 		if !planned {
 			continue
 		}
-		to, _ := plan.Step(w.to)
+		to, _ := plan.Step(w.To)
 		if p.draft.CountsFromEntry && !milestone.typedOn.IsZero() {
-			late, err := p.plan(milestone.electionDay, milestone.typedOn.AddDays(w.gap))
+			late, err := p.plan(milestone.electionDay, milestone.typedOn.AddDays(w.Gap))
 			if err != nil {
 				return err
 			}
-			lateTo, _ := late.Step(w.to)
+			lateTo, _ := late.Step(w.To)
 			to.Day = calendar.Later(to.Day, lateTo.Day)
 		}
-		p.draft.Chosen[w.from], p.draft.Chosen[w.to] = from.Day, to.Day
+		p.draft.Chosen[w.From], p.draft.Chosen[w.To] = from.Day, to.Day
 	}
 
 	return nil
@@ -215,7 +215,7 @@ func (f Form) omitsMilestone(h *history, s Milestone, today calendar.Date) bool 
 func (f Form) keepOpenFindings(h *history, plan Plan, today calendar.Date) []procedure.Finding {
 	lastReached := -1 // what comes before a milestone that was reached is over, whether or not anybody noted its day
 	for i, s := range plan.Steps {
-		if s.Chosen && !isWindowBound(s.Key) {
+		if s.Chosen && !IsWindowBound(s.Key) {
 			lastReached = i
 		}
 	}
@@ -232,7 +232,7 @@ func (f Form) keepOpenFindings(h *history, plan Plan, today calendar.Date) []pro
 			return true
 		case s.Chosen:
 			// The day of a finished milestone cannot be changed. Report only that election day comes too soon after it.
-			return found.Level != procedure.Block || found.Code != codeLate || s.Day.After(f.Day)
+			return found.Level != procedure.Block || found.Code != CodeLate || s.Day.After(f.Day)
 		}
 
 		isOver := at <= lastReached && s.Key != RollAgain
@@ -246,7 +246,7 @@ func (f Form) keepOpenFindings(h *history, plan Plan, today calendar.Date) []pro
 func (p progress) isRepeatedMilestoneDone(s Milestone, heard bool) *bool {
 	_, republished := p.draft.Chosen[RollAgain]
 	switch {
-	case s.Key == Place.Name, s.Key == Proxies.Name, p.draft.Renewed && s.Key == rollKey:
+	case s.Key == Place.Name, s.Key == Proxies.Name, p.draft.Renewed && s.Key == RollKey:
 		return &s.Chosen
 	case !p.draft.Renewed:
 	case s.Key == RollAgain:
@@ -259,7 +259,7 @@ func (p progress) isRepeatedMilestoneDone(s Milestone, heard bool) *bool {
 
 // markDaysWithoutTask sets Done in those steps of plan that have no task of their own in this version of the procedure.
 func (h *history) markDaysWithoutTask(f Form, plan Plan, today calendar.Date) {
-	_, published := h.progress.draft.Chosen[rollKey]
+	_, published := h.progress.draft.Chosen[RollKey]
 	_, republished := h.progress.draft.Chosen[RollAgain]
 	decision, _ := plan.Step(Objections.Name)
 

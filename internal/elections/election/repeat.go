@@ -63,14 +63,14 @@ func (g Repeating) newRepeat(f Form) Repeat {
 		r.RollFor = old.RollFor
 	}
 
-	for _, milestone := range allMilestoneRules(false) {
-		if day, taken := old.Chosen[milestone.key]; taken && r.keepsMilestone(milestone.key) {
-			r.Taken[milestone.key] = day
+	for _, milestone := range AllRules(false) {
+		if day, taken := old.Chosen[milestone.Key]; taken && r.keepsMilestone(milestone.Key) {
+			r.Taken[milestone.Key] = day
 		}
 	}
 
-	if again, renewed := old.Chosen[RollAgain]; renewed && r.keepsMilestone(rollKey) {
-		r.Taken[rollKey] = again
+	if again, renewed := old.Chosen[RollAgain]; renewed && r.keepsMilestone(RollKey) {
+		r.Taken[RollKey] = again
 	}
 	return r
 }
@@ -83,20 +83,20 @@ func (r *Repeat) keepsMilestone(milestone string) bool {
 	}
 	first := map[elections.Step]string{
 		elections.FromCommittee:  MeetingNotice.Name,
-		elections.FromCandidates: nominations.from,
+		elections.FromCandidates: NominationWindow.From,
 		elections.FromVote:       Final.Name,
 	}[r.From]
-	all := allMilestoneRules(false)
-	at := func(key string) int { return slices.IndexFunc(all, func(o milestoneRule) bool { return o.key == key }) }
+	all := AllRules(false)
+	at := func(key string) int { return slices.IndexFunc(all, func(o Rule) bool { return o.Key == key }) }
 	return at(milestone) >= 0 && at(milestone) < at(first)
 }
 
 // initFromVoidElection copies the days that stay valid, decides whether the roll is published again, and fixes the
 // nomination period if the nomination is repeated. on is the filing day of the repeated election.
 func (p *progress) initFromVoidElection(r Repeat, on calendar.Date) error {
-	for _, milestone := range p.draft.milestoneRules(false) {
-		if day, taken := r.Taken[milestone.key]; taken {
-			p.draft.Chosen[milestone.key] = day
+	for _, milestone := range p.draft.Rules(false) {
+		if day, taken := r.Taken[milestone.Key]; taken {
+			p.draft.Chosen[milestone.Key] = day
 		}
 	}
 	p.draft.RollFor = r.RollFor
@@ -104,7 +104,7 @@ func (p *progress) initFromVoidElection(r Repeat, on calendar.Date) error {
 	if r.From != elections.FromCandidates {
 		return nil
 	}
-	return p.fixWindows(reachedMilestone{on: on, electionDay: r.Day}, nominations)
+	return p.fixWindows(reachedMilestone{on: on, electionDay: r.Day}, NominationWindow)
 }
 
 // isInherited reports whether a milestone is taken over from the void election. Objections to a republished roll are
@@ -138,7 +138,7 @@ func (h *history) inherit(ctx context.Context, r Records, f Form) error {
 		}
 	}
 
-	if err != nil || !h.repeat.keepsMilestone(rollKey) {
+	if err != nil || !h.repeat.keepsMilestone(RollKey) {
 		return err
 	}
 
@@ -293,7 +293,7 @@ func (f Facts) RepeatNotice() procedure.Posted {
 		notice.Text += "。居民选举委员会重新推选，选民重新登记。"
 	case elections.FromCandidates:
 		notice.Text += fmt.Sprintf("。候选人重新提名，时间为%s至%s。",
-			f.Days[nominations.from].Long(), f.Days[nominations.to].Long())
+			f.Days[NominationWindow.From].Long(), f.Days[NominationWindow.To].Long())
 	default:
 		notice.Text += "。候选人从原审查合格的人员中确定，另行公布。"
 	}

@@ -160,7 +160,7 @@ func (ch *checker) checkRepeatDay(g Repeating, try func(calendar.Date) (progress
 
 	switch {
 	case len(tooSoon) > 0:
-		ch.Block(codeLate, "day", "%s。选举日可定为%s", strings.Join(slices.Compact(tooSoon), "；"), first.Long())
+		ch.Block(CodeLate, "day", "%s。选举日可定为%s", strings.Join(slices.Compact(tooSoon), "；"), first.Long())
 	case ch.form.Day.After(last):
 		report := ch.Block
 		isDefault := figure == RepeatFigure && ch.sources.Cite(figure) == rules.PlatformDefault

@@ -38,7 +38,7 @@ func TestARepeatKeepsTheRollOnlyIfItHasOneAndBeginsAfterIt(t *testing.T) {
 	assert.Equal(t, elections.FromVote, g.newRepeat(Form{Partial: true}).From, "it needs no roll")
 	assert.Equal(t, elections.FromCommittee, g.newRepeat(Form{}).From, "it needs a roll, and none was published")
 	draft.Chosen[RollAgain], g.From = void.Asked.Day, elections.FromCommittee
-	assert.NotContains(t, g.newRepeat(Form{}).Taken, rollKey)
+	assert.NotContains(t, g.newRepeat(Form{}).Taken, RollKey)
 }
 
 func TestAVoidByElectionIsRepeatedAsOne(t *testing.T) {

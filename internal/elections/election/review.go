@@ -113,7 +113,7 @@ func (ch *checker) checkRemainingDays(h *history) error {
 	// a milestone that was already reached cannot be corrected
 	plan.Findings = slices.DeleteFunc(plan.Findings, func(found procedure.Finding) bool {
 		s, _ := plan.Step(found.Field)
-		return (s.Chosen && found.Code != codePassed) || h.isInherited(found.Field)
+		return (s.Chosen && found.Code != CodePassed) || h.isInherited(found.Field)
 	})
 	if stage == SchemeStage {
 		stage = plan.Steps[0].Key
@@ -125,7 +125,7 @@ func (ch *checker) checkRemainingDays(h *history) error {
 
 // checkRegistrationEnded reports a roll as irregular if it was published before the announced registration had ended.
 func (ch *checker) checkRegistrationEnded(h *history) {
-	if last, announced := h.progress.draft.Chosen[registration.to]; announced && !ch.today.After(last) {
+	if last, announced := h.progress.draft.Chosen[RegistrationWindow.To]; announced && !ch.today.After(last) {
 		ch.Irregular("election.early_roll", "", "选民名单于%s公布，选民登记于%s截止，公布时登记期未满。",
 			ch.today.Long(), last.Long())
 	}
@@ -134,7 +134,7 @@ func (ch *checker) checkRegistrationEnded(h *history) {
 // warnIfNominationsOpen warns that a list submitted during the nomination period does not end it, and
 // sets ch.nominating.
 func (ch *checker) warnIfNominationsOpen(h *history) {
-	if last, announced := h.progress.draft.Chosen[nominations.to]; announced && !ch.today.After(last) {
+	if last, announced := h.progress.draft.Chosen[NominationWindow.To]; announced && !ch.today.After(last) {
 		ch.nominating = true
 		how := "可继续登记"
 		if !ch.form.Has(AdditionsByTask) {

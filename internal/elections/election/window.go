@@ -2,51 +2,52 @@ package election
 
 import "gongzhi/calendar"
 
-// window is a period that a public notice announces, such as the days for registering voters or for nominating
+// Window is a period that a public notice announces, such as the days for registering voters or for nominating
 // candidates. Its fields hold the keys of milestones, the dated steps of the election's timetable.
-type window struct {
-	from, to string
+type Window struct {
+	From, To string
 	// after is the milestone that publishes the notice, and gap the days between it and the first day.
 	after string
-	gap   int
+	Gap   int
 	// then are the milestones that wait for its end. The last of them has a legal limit.
 	then []string
 }
 
 var (
-	registration = window{
-		from:  "registration_from",
-		to:    "registration_to",
+	RegistrationWindow = Window{
+		From:  "registration_from",
+		To:    "registration_to",
 		after: "method",
-		gap:   1,
-		then:  []string{rollKey},
+		Gap:   1,
+		then:  []string{RollKey},
 	}
-	nominations = window{
-		from:  "nomination_from",
-		to:    "nomination_to",
-		after: rollKey,
+	NominationWindow = Window{
+		From:  "nomination_from",
+		To:    "nomination_to",
+		after: RollKey,
 		then:  []string{"vetting", "nominees"},
 	}
 )
 
-// isWindowBound reports whether key is the milestone for the first or last day of the registration or nomination
+// IsWindowBound reports whether key is the milestone for the first or last day of the registration or nomination
 // period.
-func isWindowBound(key string) bool {
-	return key == registration.from || key == registration.to || key == nominations.from || key == nominations.to
+func IsWindowBound(key string) bool {
+	return key == RegistrationWindow.From || key == RegistrationWindow.To || key == NominationWindow.From ||
+		key == NominationWindow.To
 }
 
 // delayWindow moves the period w so that it begins no earlier than today or its notice, and moves the milestones w.then
 // after its end. A moved period keeps its length as far as the legal limit of those milestones allows. A chosen first
 // day is not moved.
-func (k *planner) delayWindow(w window) {
-	if _, planned := k.at[w.from]; !planned {
+func (k *planner) delayWindow(w Window) {
+	if _, planned := k.at[w.From]; !planned {
 		return
 	}
 
-	from, to := k.milestone(w.from), k.milestone(w.to)
+	from, to := k.milestone(w.From), k.milestone(w.To)
 	first := k.draft.Today
 	if i, planned := k.at[w.after]; planned {
-		first = calendar.Later(first, k.milestones[i].Day.AddDays(w.gap))
+		first = calendar.Later(first, k.milestones[i].Day.AddDays(w.Gap))
 	}
 
 	if !from.Chosen && from.Day.Before(first) {

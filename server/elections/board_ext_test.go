@@ -12,6 +12,7 @@ import (
 	"gongzhi/internal/elections/count"
 	"gongzhi/internal/elections/departure"
 	"gongzhi/internal/elections/election"
+	"gongzhi/internal/elections/election/timetable"
 	"gongzhi/internal/elections/electionstest"
 	"gongzhi/internal/elections/recall"
 	"gongzhi/internal/procedure"
@@ -133,7 +134,7 @@ func TestAnotherElectionDayIsTried(t *testing.T) {
 		moved[m.Key] = m.To.String()
 	}
 
-	require.Equal(t, "2026-12-06", moved[election.Vote])
+	require.Equal(t, "2026-12-06", moved[timetable.Vote])
 	require.Equal(t, "2026-11-11", moved["roll"])
 	require.NotContains(t, moved, "programme", "what is done does not move")
 	servertest.RefusedWith(t,

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/elections/election/timetable"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/slicex"
 	"gongzhi/rules"
@@ -28,7 +29,7 @@ func TestMoveDay_ShortensNoLegalPeriod(t *testing.T) {
 	c.expect(MoveDay, moving(t, "2026-12-23"), "warn election.roll_again day 超过 30 日")
 	assert.Equal(t, "2026-11-27", c.facts(MoveDay, moving(t, "2026-12-23")).Due(Roll.Name).String())
 	c.submit(MoveDay, moving(t, "2027-11-29"))
-	assert.NotContains(t, c.facts(MoveDay, moving(t, "2026-11-29")).Days, RollAgain,
+	assert.NotContains(t, c.facts(MoveDay, moving(t, "2026-11-29")).Days, timetable.RollAgain,
 		"a day that is moved back leaves no trace")
 
 	c = newCase(t).listed().submit(Place, nil).on("2026-11-21")
@@ -109,7 +110,7 @@ func TestTheFinalListIsDueWithThePlacesIfItPublishesThem(t *testing.T) {
 	} {
 		f := Facts{
 			Version: tc.version,
-			Days:    days(t, tc.stage, "2026-11-19", Place.Name, tc.place, RollAgain, "2026-11-02"),
+			Days:    days(t, tc.stage, "2026-11-19", Place.Name, tc.place, timetable.RollAgain, "2026-11-02"),
 		}
 		assert.Equal(t, tc.want, f.Due(tc.stage).String(), "%+v", tc)
 	}
@@ -160,7 +161,7 @@ func TestMoveDay_AByElectionComesAfterItsAnnouncedNominations(t *testing.T) {
 	scheme := reachedMilestone{stage: SchemeStage, on: ch.today, electionDay: day(t, "2026-11-22")}
 	require.NoError(t, h.progress.recordStage(scheme))
 
-	last := h.progress.draft.Chosen[NominationWindow.To]
+	last := h.progress.draft.Chosen[timetable.NominationWindow.To]
 	for moved, isRefused := range map[calendar.Date]bool{last: true, last.AddDays(1): false} {
 		_, tooSoon, err := ch.listShortenedPeriods(h, moved)
 		require.NoError(t, err)
@@ -248,18 +249,92 @@ func days(t testing.TB, pairs ...string) map[string]calendar.Date {
 	return m
 }
 
-func plan(t testing.TB, d Draft) Plan {
+func plan(t testing.TB, d timetable.Draft) timetable.Plan {
 	t.Helper()
-	p, err := MakePlan(calendar.Official(), d, pack(t))
+	p, err := timetable.MakePlan(calendar.Official(), d, pack(t))
 	require.NoError(t, err)
 	return p
 }
 
 // found lists level, code and step of the findings.
-func found(p Plan) []string {
+func found(p timetable.Plan) []string {
 	out := []string{}
 	for _, f := range p.Findings {
 		out = append(out, string(f.Level)+" "+f.Code+" "+f.Field)
 	}
 	return out
+}
+
+// TestYears: in autumn a day of the next year is named with it.
+func TestYears(t *testing.T) {
+	t.Parallel()
+	p := plan(
+		t,
+		timetable.Draft{Day: day(t, "2027-03-21"), Today: day(t, "2026-10-28"), Chosen: days(t, "final", "2027-03-17")},
+	)
+	i := slices.IndexFunc(p.Findings, func(f procedure.Finding) bool { return f.Code == "election.late" })
+	require.Contains(t, p.Findings[i].Message, "最迟日期为2027年3月16日（周二）")
+	last := Check(Form{
+		Day:  day(t, "2026-12-28"),
+		Next: day(t, "2027-01-20"),
+	}, Arrange.Name, map[string]int64{"second_ballot": 10}, day(t, "2026-12-29"))
+	require.Contains(t, last[0].Message, "最迟日期为2027年1月7日（周四）")
+}
+
+func TestWhatAPlanSaysOfALateOrPastDay(t *testing.T) {
+	t.Parallel()
+	for name, tc := range map[string]struct {
+		today, key, chosen string
+		isRunning          bool
+		want               []string
+	}{
+		"a draft chooses today, too late": {
+			today:  "2026-11-03",
+			key:    timetable.RollKey,
+			chosen: "2026-11-03",
+			want:   []string{"block election.late roll 最迟日期为11月2日"},
+		},
+		"a case acts today, too late": {
+			today:     "2026-11-03",
+			key:       timetable.RollKey,
+			chosen:    "2026-11-03",
+			isRunning: true,
+			want:      []string{"block election.passed roll 最迟日期11月2日"},
+		},
+		"a case has acted too late": {
+			today:     "2026-11-04",
+			key:       timetable.RollKey,
+			chosen:    "2026-11-03",
+			isRunning: true,
+			want:      []string{"block election.late roll 最迟日期为11月2日"},
+		},
+		"a day without a limit has passed": {
+			today: "2026-11-04",
+			key:   Method.Name,
+			want:  []string{"warn election.passed method 尽快办理"},
+		},
+		"a period has ended": {today: "2026-11-04", key: "objection"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			d := timetable.Draft{Day: day(t, "2026-11-22"), Today: day(t, tc.today), Running: tc.isRunning}
+			if tc.chosen != "" {
+				d.Chosen = days(t, tc.key, tc.chosen)
+			}
+			about := slices.DeleteFunc(plan(t, d).Findings, func(f procedure.Finding) bool { return f.Field != tc.key })
+			assertFindings(t, about, tc.want...)
+		})
+	}
+}
+
+func TestAStepFollowsOnTheSameDayOnlyWhereThatIsAllowed(t *testing.T) {
+	t.Parallel()
+	p := plan(t, timetable.Draft{
+		Day:    day(t, "2026-11-22"),
+		Chosen: days(t, Committee.Name, "2026-10-13", Vetting.Name, "2026-11-06"),
+	})
+	for key, want := range map[string]string{Method.Name: "2026-10-14", Nominees.Name: "2026-11-06"} {
+		s, _ := p.Step(key)
+		require.Equal(t, want, s.Earliest.String(), key)
+	}
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"gongzhi/internal/elections"
+	"gongzhi/internal/elections/election/timetable"
 	"gongzhi/internal/procedure"
 	"gongzhi/rules"
 )
@@ -225,7 +226,7 @@ var (
 			Writes:    []string{"people"},
 		},
 		RecusalRule: candidatesRecuse,
-		Basis:       procedure.DefaultBasis(ProvisionPreselection, "被提名人过多的，先预选"),
+		Basis:       procedure.DefaultBasis(timetable.ProvisionPreselection, "被提名人过多的，先预选"),
 		Seat:        organisers,
 		EscalateTo:  street,
 		Options:     singleSubmitOption("登记预选结果"),

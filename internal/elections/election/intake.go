@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/elections"
+	"gongzhi/internal/elections/election/timetable"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/claims"
 	"gongzhi/internal/procedure/hook"
@@ -62,7 +63,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 		return check, nil
 	}
 
-	plan, err := MakePlan(cal, Draft{Day: form.Day, Today: today}, pack)
+	plan, err := timetable.MakePlan(cal, timetable.Draft{Day: form.Day, Today: today}, pack)
 	if err != nil {
 		return check, err
 	}
@@ -106,7 +107,7 @@ func (f Form) hasMilestone(milestone string, figures map[string]int64) bool {
 
 // HasCandidatesMeeting reports whether the figures that an election was filed with require the candidates' meeting.
 func HasCandidatesMeeting(figures map[string]int64) bool {
-	_, planned := figures[MeetingFigure]
+	_, planned := figures[timetable.MeetingFigure]
 	return planned
 }
 
@@ -127,7 +128,7 @@ var milestoneOf = map[string]string{"": "programme", Nomination.Name: "nominatio
 // stageOf returns the stage that ends with a milestone of the plan, or "" if the milestone is only a day that passes.
 func stageOf(milestone string) string {
 	switch milestone {
-	case Vote:
+	case timetable.Vote:
 		return Witnessing.Name
 	case "nomination_to":
 		return Nomination.Name
@@ -140,16 +141,16 @@ func stageOf(milestone string) string {
 
 // RemainingFindings returns the plan's findings about the milestones from stage onward, on the field "day"; nil if the
 // plan lacks the stage.
-func (f Form) RemainingFindings(plan Plan, stage string, figures map[string]int64) []procedure.Finding {
+func (f Form) RemainingFindings(plan timetable.Plan, stage string, figures map[string]int64) []procedure.Finding {
 	milestone := cmp.Or(milestoneOf[stage], stage)
-	from := slices.IndexFunc(plan.Steps, func(s Milestone) bool { return s.Key == milestone })
+	from := slices.IndexFunc(plan.Steps, func(s timetable.Milestone) bool { return s.Key == milestone })
 	if from < 0 {
 		return nil
 	}
 
 	var out []procedure.Finding
 	for _, found := range plan.Findings {
-		at := slices.IndexFunc(plan.Steps, func(s Milestone) bool { return s.Key == found.Field })
+		at := slices.IndexFunc(plan.Steps, func(s timetable.Milestone) bool { return s.Key == found.Field })
 		if at < from || !f.hasMilestone(found.Field, figures) {
 			continue
 		}
@@ -261,7 +262,7 @@ func (f Form) Facts(r procedure.Rules, cal *calendar.Calendar, community, street
 		return Facts{}, err
 	}
 
-	plan, err := MakePlan(cal, Draft{Day: f.Day, Partial: f.Partial, Enrolled: f.Enrolled}, pack)
+	plan, err := timetable.MakePlan(cal, timetable.Draft{Day: f.Day, Partial: f.Partial, Enrolled: f.Enrolled}, pack)
 	if err != nil {
 		return Facts{}, err
 	}

@@ -2,6 +2,7 @@ package election
 
 import (
 	"gongzhi/internal/elections"
+	"gongzhi/internal/elections/election/timetable"
 	"gongzhi/internal/procedure"
 )
 
@@ -10,7 +11,7 @@ import (
 // election day stays. Only a deadline that this product sets can be waived, never one that the law sets.
 var LateVetting = procedure.Stage{
 	Name:        "late_vetting",
-	Title:       WaiverTitle,
+	Title:       timetable.WaiverTitle,
 	Segment:     "候选人",
 	Undated:     "资格审查逾期时办理",
 	Does:        "同意逾期完成资格审查并公布被提名人名单，选举日不变",

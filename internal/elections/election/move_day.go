@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/elections"
+	"gongzhi/internal/elections/election/timetable"
 	"gongzhi/internal/procedure"
 	"gongzhi/rules"
 )
@@ -113,7 +114,7 @@ func (ch *checker) checkMovedDay(h *history) error {
 		return err
 	}
 
-	if _, published := p.draft.Chosen[RollAgain]; p.draft.Renewed && !published {
+	if _, published := p.draft.Chosen[timetable.RollAgain]; p.draft.Renewed && !published {
 		ch.Warn("election.roll_again", "day", "选举日推迟超过 %d 日，选民名单须重新核实并公布（%s）",
 			ch.figures["postponement"], ch.sources.Citation("postponement"))
 	} else if ch.form.Day.Before(p.draft.RollFor) {
@@ -134,7 +135,7 @@ func (ch *checker) listShortenedPeriods(h *history, day calendar.Date) (p progre
 		return p, nil, err
 	}
 
-	if last, announced := p.draft.Chosen[NominationWindow.To]; announced && !day.After(last) {
+	if last, announced := p.draft.Chosen[timetable.NominationWindow.To]; announced && !day.After(last) {
 		tooSoon = append(tooSoon, "已公布的提名于"+last.Long()+"截止，选举日须在提名截止之后")
 	}
 
@@ -167,7 +168,7 @@ func (ch *checker) listShortenedPeriods(h *history, day calendar.Date) (p progre
 func (ch *checker) refuseDay(h *history, why []string) error {
 	found := procedure.Finding{
 		Level:   procedure.Block,
-		Code:    CodeLate,
+		Code:    timetable.CodeLate,
 		Field:   "day",
 		Message: strings.Join(slices.Compact(why), "；"),
 	}
@@ -189,11 +190,11 @@ func (ch *checker) refuseDay(h *history, why []string) error {
 
 // Due returns the day of the plan on which a stage's task is due, or zero if the plan has none.
 func (f Facts) Due(stage string) calendar.Date {
-	if again, renewed := f.Days[RollAgain]; renewed && stage == Roll.Name {
+	if again, renewed := f.Days[timetable.RollAgain]; renewed && stage == Roll.Name {
 		return again
 	}
 	if stage == Nomination.Name {
-		return f.Days[NominationWindow.To]
+		return f.Days[timetable.NominationWindow.To]
 	}
 	if place := f.Days[Place.Name]; !f.Has(ArrangementsByTask) && stage == Final.Name && place.Before(f.Days[stage]) {
 		return place

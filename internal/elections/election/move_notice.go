@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/elections/election/timetable"
 	"gongzhi/internal/procedure/blocks"
 )
 
@@ -55,13 +56,13 @@ func (h *history) describeMove(moved progress, day, today calendar.Date) (*Move,
 		return nil, err
 	}
 
-	_, isRepublished := moved.draft.Chosen[RollAgain]
+	_, isRepublished := moved.draft.Chosen[timetable.RollAgain]
 	renewsRoll := moved.draft.Renewed && !isRepublished
 	hasRoll := slices.Contains(h.published, NoticeRoll)
 	for _, step := range plan.Steps {
 		former, _ := was.Step(step.Key)
 		forecast, isForecast := forecastDates[step.Key]
-		isAnnouncedPeriod := (IsWindowBound(step.Key) && step.Chosen) ||
+		isAnnouncedPeriod := (timetable.IsWindowBound(step.Key) && step.Chosen) ||
 			(step.Key == "objection" && hasRoll && !renewsRoll)
 		switch {
 		case isForecast && !step.Chosen && slices.Contains(h.published, forecast.notice):

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/elections/election/timetable"
 	"gongzhi/internal/procedure"
 	"gongzhi/rules"
 )
@@ -72,8 +73,8 @@ func TestWhatPassesByItselfIsNotLate(t *testing.T) {
 
 func TestOnlyThePlatformsLimitForTheNomineesCanBeWaived(t *testing.T) {
 	t.Parallel()
-	waived := Draft{Running: true, VetsLate: true}
-	milestone := func(key string, tag rules.Confidence) (s Milestone) {
+	waived := timetable.Draft{Running: true, VetsLate: true}
+	milestone := func(key string, tag rules.Confidence) (s timetable.Milestone) {
 		s.Key, s.Basis.Tag = key, tag
 		return s
 	}

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"gongzhi/internal/elections"
+	"gongzhi/internal/elections/election/timetable"
 	"gongzhi/internal/procedure/blocks"
 	"gongzhi/internal/slicex"
 	"gongzhi/rules"
@@ -213,7 +214,7 @@ func (ch *checker) collectPreVotes(wanted []PreVotes) []PreVotes {
 
 // checkPreCount checks that the votes are possible, and that as many took part as an election needs (四川 art. 22).
 func (ch *checker) checkPreCount(contests []rules.Contest, rows []PreVotes) {
-	f, law := ch.form, ch.sources.Citation(ProvisionPreselection)
+	f, law := ch.form, ch.sources.Citation(timetable.ProvisionPreselection)
 	enough, least := rules.Election{Mode: f.Mode, Voters: f.Voters}.Quorate(f.PreReturned)
 	switch {
 	case f.PreIssued < 1:
@@ -359,7 +360,7 @@ func (ch *checker) checkVoteOrder(h *history) {
 			if at >= 0 {
 				ch.Block("election.vote_order", "people",
 					"预选时%s的得票多于%s，须优先列为候选人（%s）。该人员已退出的，请列入“退出的候选人”",
-					next.Name, ch.form.People[at].Name, ch.sources.Citation(ProvisionPreselection))
+					next.Name, ch.form.People[at].Name, ch.sources.Citation(timetable.ProvisionPreselection))
 				break
 			}
 		}

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/elections/election/timetable"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/schedule"
 	"gongzhi/rules"
@@ -21,7 +22,7 @@ const SchemeStage = "scheme"
 type progress struct {
 	cal   *calendar.Calendar
 	pack  rules.Pack
-	draft Draft
+	draft timetable.Draft
 	// shifted is true if the nominations were announced a second time, because the roll was published
 	// after their first day.
 	shifted bool
@@ -35,14 +36,14 @@ func newProgress(cal *calendar.Calendar, pack rules.Pack, partial, enrolled bool
 	return progress{
 		cal:   cal,
 		pack:  pack,
-		draft: Draft{Running: true, Partial: partial, Enrolled: enrolled, Chosen: map[string]calendar.Date{}},
+		draft: timetable.Draft{Running: true, Partial: partial, Enrolled: enrolled, Chosen: map[string]calendar.Date{}},
 	}
 }
 
 // plan computes the schedule, as of today, for an election on day. The days that p has recorded stay fixed.
-func (p progress) plan(day, today calendar.Date) (Plan, error) {
+func (p progress) plan(day, today calendar.Date) (timetable.Plan, error) {
 	p.draft.Day, p.draft.Today = day, today
-	return MakePlan(p.cal, p.draft, p.pack)
+	return timetable.MakePlan(p.cal, p.draft, p.pack)
 }
 
 // afterStage returns a copy of p with a further milestone reached. Only stages from which a period runs change it.
@@ -65,9 +66,9 @@ func (p *progress) recordStage(milestone reachedMilestone) error {
 	switch stage {
 	case Method.Name:
 		chosen[stage] = on
-		return p.fixWindows(milestone, RegistrationWindow)
+		return p.fixWindows(milestone, timetable.RegistrationWindow)
 	case SchemeStage:
-		return p.fixWindows(milestone, RegistrationWindow, NominationWindow)
+		return p.fixWindows(milestone, timetable.RegistrationWindow, timetable.NominationWindow)
 	case Roll.Name:
 		return p.recordRollPublication(milestone)
 	case MoveDay.Name, NewDay.Name:
@@ -75,7 +76,7 @@ func (p *progress) recordStage(milestone reachedMilestone) error {
 		delete(chosen, Proxies.Name)
 		p.judgeRoll(day)
 	default:
-		if slices.ContainsFunc(p.draft.Rules(false), func(r Rule) bool {
+		if slices.ContainsFunc(p.draft.Rules(false), func(r timetable.Rule) bool {
 			return r.Key == stage && r.IsChoosable()
 		}) {
 			chosen[stage] = on
@@ -93,9 +94,9 @@ func (p *progress) judgeRoll(day calendar.Date) {
 	}
 	isOutdated := day.After(p.draft.RollFor.AddDays(int(p.pack.Values()["postponement"])))
 	p.draft.Renewed = isOutdated || !p.republished.IsZero()
-	delete(p.draft.Chosen, RollAgain)
+	delete(p.draft.Chosen, timetable.RollAgain)
 	if !isOutdated && p.draft.Renewed {
-		p.draft.Chosen[RollAgain] = p.republished
+		p.draft.Chosen[timetable.RollAgain] = p.republished
 	}
 }
 
@@ -104,26 +105,26 @@ func (p *progress) judgeRoll(day calendar.Date) {
 func (p *progress) recordRollPublication(milestone reachedMilestone) error {
 	chosen, on := p.draft.Chosen, milestone.on
 	p.draft.RollFor, p.draft.RollTypedOn = milestone.electionDay, milestone.typedOn
-	if _, again := chosen[RollKey]; again {
-		chosen[RollAgain] = on
+	if _, again := chosen[timetable.RollKey]; again {
+		chosen[timetable.RollAgain] = on
 		p.draft.Renewed = true
 		p.republished = on
 		return nil
 	}
-	chosen[RollKey] = on
+	chosen[timetable.RollKey] = on
 	start := p.draft.PeriodStart(on, milestone.typedOn)
-	if from, announced := chosen[NominationWindow.From]; announced && from.Before(start) {
-		delete(chosen, NominationWindow.From)
-		delete(chosen, NominationWindow.To)
+	if from, announced := chosen[timetable.NominationWindow.From]; announced && from.Before(start) {
+		delete(chosen, timetable.NominationWindow.From)
+		delete(chosen, timetable.NominationWindow.To)
 		p.shifted = true
 	}
-	return p.fixWindows(milestone, NominationWindow)
+	return p.fixWindows(milestone, timetable.NominationWindow)
 }
 
 // fixWindows plans the election as of a milestone, and stores each window's first and last day in p.draft.Chosen. A
 // window that was announced on paper first has the days that it had there. With Draft.CountsFromEntry it ends no
 // earlier than if it had been announced only here.
-func (p *progress) fixWindows(milestone reachedMilestone, windows ...Window) error {
+func (p *progress) fixWindows(milestone reachedMilestone, windows ...timetable.Window) error {
 	if milestone.electionDay.IsZero() {
 		return nil
 	}
@@ -185,10 +186,13 @@ func (f Form) PlanFrom(
 
 	plan, err := p.plan(f.Day, today)
 	plan.Findings = f.keepOpenFindings(h, plan, today)
-	plan.Steps = slices.DeleteFunc(plan.Steps, func(s Milestone) bool { return f.omitsMilestone(h, s, today) })
+	plan.Steps = slices.DeleteFunc(
+		plan.Steps,
+		func(s timetable.Milestone) bool { return f.omitsMilestone(h, s, today) },
+	)
 	for i, s := range plan.Steps {
 		plan.Steps[i].Stage, plan.Steps[i].Done = stageOf(s.Key), p.isRepeatedMilestoneDone(s, h.heard)
-		if s.Key == RollAgain {
+		if s.Key == timetable.RollAgain {
 			plan.Steps[i].Stage = Roll.Name
 		}
 	}
@@ -197,7 +201,7 @@ func (f Form) PlanFrom(
 }
 
 // omitsMilestone reports whether the schedule of a running election leaves a milestone out.
-func (f Form) omitsMilestone(h *history, s Milestone, today calendar.Date) bool {
+func (f Form) omitsMilestone(h *history, s timetable.Milestone, today calendar.Date) bool {
 	if s.Key == Meeting.Name && !h.met && (h.counting || h.LastCount().Ballot > 0) {
 		return true // its task has ended; the street is told when it files the result
 	}
@@ -212,16 +216,16 @@ func (f Form) omitsMilestone(h *history, s Milestone, today calendar.Date) bool 
 }
 
 // keepOpenFindings returns the findings of a plan that can still be acted on. It reuses the plan's slice.
-func (f Form) keepOpenFindings(h *history, plan Plan, today calendar.Date) []procedure.Finding {
+func (f Form) keepOpenFindings(h *history, plan timetable.Plan, today calendar.Date) []procedure.Finding {
 	lastReached := -1 // what comes before a milestone that was reached is over, whether or not anybody noted its day
 	for i, s := range plan.Steps {
-		if s.Chosen && !IsWindowBound(s.Key) {
+		if s.Chosen && !timetable.IsWindowBound(s.Key) {
 			lastReached = i
 		}
 	}
 
 	return slices.DeleteFunc(plan.Findings, func(found procedure.Finding) bool {
-		at := slices.IndexFunc(plan.Steps, func(s Milestone) bool { return s.Key == found.Field })
+		at := slices.IndexFunc(plan.Steps, func(s timetable.Milestone) bool { return s.Key == found.Field })
 		s := plan.Steps[at]
 		switch {
 		case f.omitsMilestone(h, s, today):
@@ -232,10 +236,10 @@ func (f Form) keepOpenFindings(h *history, plan Plan, today calendar.Date) []pro
 			return true
 		case s.Chosen:
 			// The day of a finished milestone cannot be changed. Report only that election day comes too soon after it.
-			return found.Level != procedure.Block || found.Code != CodeLate || s.Day.After(f.Day)
+			return found.Level != procedure.Block || found.Code != timetable.CodeLate || s.Day.After(f.Day)
 		}
 
-		isOver := at <= lastReached && s.Key != RollAgain
+		isOver := at <= lastReached && s.Key != timetable.RollAgain
 		hasPassedWithoutTask := stageOf(s.Key) == "" && s.Day.Before(today)
 		return isOver || hasPassedWithoutTask
 	})
@@ -243,13 +247,13 @@ func (f Form) keepOpenFindings(h *history, plan Plan, today calendar.Date) []pro
 
 // isRepeatedMilestoneDone reports whether a milestone that a moved election day makes necessary again is done. It
 // returns nil for any other milestone. heard is true if the objections to the latest roll are answered.
-func (p progress) isRepeatedMilestoneDone(s Milestone, heard bool) *bool {
-	_, republished := p.draft.Chosen[RollAgain]
+func (p progress) isRepeatedMilestoneDone(s timetable.Milestone, heard bool) *bool {
+	_, republished := p.draft.Chosen[timetable.RollAgain]
 	switch {
-	case s.Key == Place.Name, s.Key == Proxies.Name, p.draft.Renewed && s.Key == RollKey:
+	case s.Key == Place.Name, s.Key == Proxies.Name, p.draft.Renewed && s.Key == timetable.RollKey:
 		return &s.Chosen
 	case !p.draft.Renewed:
-	case s.Key == RollAgain:
+	case s.Key == timetable.RollAgain:
 		return &republished
 	case s.Key == "objection", s.Key == Objections.Name:
 		return new(republished && heard)
@@ -258,9 +262,9 @@ func (p progress) isRepeatedMilestoneDone(s Milestone, heard bool) *bool {
 }
 
 // markDaysWithoutTask sets Done in those steps of plan that have no task of their own in this version of the procedure.
-func (h *history) markDaysWithoutTask(f Form, plan Plan, today calendar.Date) {
-	_, published := h.progress.draft.Chosen[RollKey]
-	_, republished := h.progress.draft.Chosen[RollAgain]
+func (h *history) markDaysWithoutTask(f Form, plan timetable.Plan, today calendar.Date) {
+	_, published := h.progress.draft.Chosen[timetable.RollKey]
+	_, republished := h.progress.draft.Chosen[timetable.RollAgain]
 	decision, _ := plan.Step(Objections.Name)
 
 	isSettled := h.heard || (today.After(decision.Day) && !h.IsUnfinished(Objections.Name))

@@ -9,13 +9,14 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/elections/election/timetable"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/schedule"
 	"gongzhi/internal/slicex"
 )
 
 // plan returns the schedule as of today, for another election day if one is given.
-func (c *testCase) plan(other string) Plan {
+func (c *testCase) plan(other string) timetable.Plan {
 	c.t.Helper()
 	in := schedule.Planning{
 		Calendar: calendar.Official(),
@@ -30,7 +31,7 @@ func (c *testCase) plan(other string) Plan {
 }
 
 func (c *testCase) planned() []string {
-	return slicex.Map(c.plan("").Steps, func(s Milestone) string { return s.Key })
+	return slicex.Map(c.plan("").Steps, func(s timetable.Milestone) string { return s.Key })
 }
 
 // marks says of each milestone whether the plan has it as done or open. "-" leaves that to its task.
@@ -51,11 +52,11 @@ func TestPlan_ARenewedRollIsPublishedAndHeardAgain(t *testing.T) {
 	c.pass(Objections, procedure.Submit)
 	assert.Equal(t, "- - - done", c.marks(keys))
 
-	_, isTried := c.plan("2026-12-23").Step(RollAgain)
+	_, isTried := c.plan("2026-12-23").Step(timetable.RollAgain)
 	assert.True(t, isTried)
 	c.submit(MoveDay, moving(t, "2026-12-23"))
 	assert.Equal(t, "done open open open", c.marks(keys))
-	again, _ := c.plan("").Step(RollAgain)
+	again, _ := c.plan("").Step(timetable.RollAgain)
 	assert.Equal(t, Roll.Name, again.Stage)
 
 	c.on("2026-11-27").submit(Roll, nil)
@@ -103,7 +104,7 @@ func TestPlan_AfterElectionDayAnOpenBallotLacksOnlyItsSheets(t *testing.T) {
 	t.Parallel()
 	plan := newCase(t).listed().submit(Place, nil).open().on("2026-11-23").plan("")
 
-	assert.Equal(t, []string{"warn election.passed " + Vote}, found(plan))
+	assert.Equal(t, []string{"warn election.passed " + timetable.Vote}, found(plan))
 	assert.Contains(t, fmt.Sprint(plan.Findings), "投票结果尚未确认")
 	assert.NotContains(t, fmt.Sprint(plan.Findings), MoveDay.Title)
 }

@@ -10,6 +10,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/elections"
+	"gongzhi/internal/elections/election/timetable"
 	"gongzhi/internal/procedure"
 	"gongzhi/rules"
 )
@@ -63,14 +64,14 @@ func (g Repeating) newRepeat(f Form) Repeat {
 		r.RollFor = old.RollFor
 	}
 
-	for _, milestone := range AllRules(false) {
+	for _, milestone := range timetable.AllRules(false) {
 		if day, taken := old.Chosen[milestone.Key]; taken && r.keepsMilestone(milestone.Key) {
 			r.Taken[milestone.Key] = day
 		}
 	}
 
-	if again, renewed := old.Chosen[RollAgain]; renewed && r.keepsMilestone(RollKey) {
-		r.Taken[RollKey] = again
+	if again, renewed := old.Chosen[timetable.RollAgain]; renewed && r.keepsMilestone(timetable.RollKey) {
+		r.Taken[timetable.RollKey] = again
 	}
 	return r
 }
@@ -83,11 +84,13 @@ func (r *Repeat) keepsMilestone(milestone string) bool {
 	}
 	first := map[elections.Step]string{
 		elections.FromCommittee:  MeetingNotice.Name,
-		elections.FromCandidates: NominationWindow.From,
+		elections.FromCandidates: timetable.NominationWindow.From,
 		elections.FromVote:       Final.Name,
 	}[r.From]
-	all := AllRules(false)
-	at := func(key string) int { return slices.IndexFunc(all, func(o Rule) bool { return o.Key == key }) }
+	all := timetable.AllRules(false)
+	at := func(key string) int {
+		return slices.IndexFunc(all, func(o timetable.Rule) bool { return o.Key == key })
+	}
 	return at(milestone) >= 0 && at(milestone) < at(first)
 }
 
@@ -104,7 +107,7 @@ func (p *progress) initFromVoidElection(r Repeat, on calendar.Date) error {
 	if r.From != elections.FromCandidates {
 		return nil
 	}
-	return p.fixWindows(reachedMilestone{on: on, electionDay: r.Day}, NominationWindow)
+	return p.fixWindows(reachedMilestone{on: on, electionDay: r.Day}, timetable.NominationWindow)
 }
 
 // isInherited reports whether a milestone is taken over from the void election. Objections to a republished roll are
@@ -138,7 +141,7 @@ func (h *history) inherit(ctx context.Context, r Records, f Form) error {
 		}
 	}
 
-	if err != nil || !h.repeat.keepsMilestone(RollKey) {
+	if err != nil || !h.repeat.keepsMilestone(timetable.RollKey) {
 		return err
 	}
 
@@ -293,12 +296,12 @@ func (f Facts) RepeatNotice() procedure.Posted {
 		notice.Text += "。居民选举委员会重新推选，选民重新登记。"
 	case elections.FromCandidates:
 		notice.Text += fmt.Sprintf("。候选人重新提名，时间为%s至%s。",
-			f.Days[NominationWindow.From].Long(), f.Days[NominationWindow.To].Long())
+			f.Days[timetable.NominationWindow.From].Long(), f.Days[timetable.NominationWindow.To].Long())
 	default:
 		notice.Text += "。候选人从原审查合格的人员中确定，另行公布。"
 	}
 
-	if _, renewed := f.Days[RollAgain]; renewed {
+	if _, renewed := f.Days[timetable.RollAgain]; renewed {
 		notice.Text += "选民名单重新核实后公布。"
 	} else if !r.RollFor.IsZero() {
 		notice.Text += "原公布的选民名单继续有效。"

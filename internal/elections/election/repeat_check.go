@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/elections"
+	"gongzhi/internal/elections/election/timetable"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/hook"
 	"gongzhi/rules"
@@ -160,7 +161,7 @@ func (ch *checker) checkRepeatDay(g Repeating, try func(calendar.Date) (progress
 
 	switch {
 	case len(tooSoon) > 0:
-		ch.Block(CodeLate, "day", "%s。选举日可定为%s", strings.Join(slices.Compact(tooSoon), "；"), first.Long())
+		ch.Block(timetable.CodeLate, "day", "%s。选举日可定为%s", strings.Join(slices.Compact(tooSoon), "；"), first.Long())
 	case ch.form.Day.After(last):
 		report := ch.Block
 		isDefault := figure == RepeatFigure && ch.sources.Cite(figure) == rules.PlatformDefault

@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/elections"
+	"gongzhi/internal/elections/election/timetable"
 	"gongzhi/rules"
 )
 
@@ -37,8 +38,8 @@ func TestARepeatKeepsTheRollOnlyIfItHasOneAndBeginsAfterIt(t *testing.T) {
 	draft.RollFor = calendar.Date{}
 	assert.Equal(t, elections.FromVote, g.newRepeat(Form{Partial: true}).From, "it needs no roll")
 	assert.Equal(t, elections.FromCommittee, g.newRepeat(Form{}).From, "it needs a roll, and none was published")
-	draft.Chosen[RollAgain], g.From = void.Asked.Day, elections.FromCommittee
-	assert.NotContains(t, g.newRepeat(Form{}).Taken, RollKey)
+	draft.Chosen[timetable.RollAgain], g.From = void.Asked.Day, elections.FromCommittee
+	assert.NotContains(t, g.newRepeat(Form{}).Taken, timetable.RollKey)
 }
 
 func TestAVoidByElectionIsRepeatedAsOne(t *testing.T) {

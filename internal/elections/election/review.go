@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/elections/election/timetable"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/procedure/schedule"
@@ -113,7 +114,7 @@ func (ch *checker) checkRemainingDays(h *history) error {
 	// a milestone that was already reached cannot be corrected
 	plan.Findings = slices.DeleteFunc(plan.Findings, func(found procedure.Finding) bool {
 		s, _ := plan.Step(found.Field)
-		return (s.Chosen && found.Code != CodePassed) || h.isInherited(found.Field)
+		return (s.Chosen && found.Code != timetable.CodePassed) || h.isInherited(found.Field)
 	})
 	if stage == SchemeStage {
 		stage = plan.Steps[0].Key
@@ -125,7 +126,7 @@ func (ch *checker) checkRemainingDays(h *history) error {
 
 // checkRegistrationEnded reports a roll as irregular if it was published before the announced registration had ended.
 func (ch *checker) checkRegistrationEnded(h *history) {
-	if last, announced := h.progress.draft.Chosen[RegistrationWindow.To]; announced && !ch.today.After(last) {
+	if last, announced := h.progress.draft.Chosen[timetable.RegistrationWindow.To]; announced && !ch.today.After(last) {
 		ch.Irregular("election.early_roll", "", "选民名单于%s公布，选民登记于%s截止，公布时登记期未满。",
 			ch.today.Long(), last.Long())
 	}
@@ -134,7 +135,7 @@ func (ch *checker) checkRegistrationEnded(h *history) {
 // warnIfNominationsOpen warns that a list submitted during the nomination period does not end it, and
 // sets ch.nominating.
 func (ch *checker) warnIfNominationsOpen(h *history) {
-	if last, announced := h.progress.draft.Chosen[NominationWindow.To]; announced && !ch.today.After(last) {
+	if last, announced := h.progress.draft.Chosen[timetable.NominationWindow.To]; announced && !ch.today.After(last) {
 		ch.nominating = true
 		how := "可继续登记"
 		if !ch.form.Has(AdditionsByTask) {
@@ -212,6 +213,6 @@ func (f Form) Replan(ctx context.Context, r Records, who procedure.Filer, now ti
 	return facts, nil
 }
 
-func daysByMilestone(plan Plan) map[string]calendar.Date {
+func daysByMilestone(plan timetable.Plan) map[string]calendar.Date {
 	return slicex.Index(plan.Steps, func(s schedule.DayStep) (string, calendar.Date) { return s.Key, s.Day })
 }

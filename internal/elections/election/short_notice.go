@@ -3,6 +3,7 @@ package election
 import (
 	"slices"
 
+	"gongzhi/internal/elections/election/timetable"
 	"gongzhi/internal/procedure"
 )
 
@@ -13,7 +14,7 @@ import (
 // publishes. Before that stage, the election day can still be moved.
 func (f Form) publishesShortNotice(stage string, found procedure.Finding) bool {
 	facts := Facts{Partial: f.Partial, Version: f.Version, Proxies: len(f.Proxies)}
-	return found.Code == CodeShortNotice &&
+	return found.Code == timetable.CodeShortNotice &&
 		slices.Contains(facts.stagesPublishedBy(stage, procedure.Submit), found.Field)
 }
 

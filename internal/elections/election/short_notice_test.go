@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/elections/election/timetable"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/slicex"
 	"gongzhi/rules"
@@ -62,19 +63,19 @@ func TestShortNotice_AnEarlierDayRecordsTheNoticesThatArePublished(t *testing.T)
 
 func TestPlan_AFilingMayMissThePlannedNoticeOfTheMeeting(t *testing.T) {
 	t.Parallel()
-	findings := found(plan(t, Draft{Day: day(t, "2026-11-22"), Today: day(t, "2026-10-10")}))
+	findings := found(plan(t, timetable.Draft{Day: day(t, "2026-11-22"), Today: day(t, "2026-10-10")}))
 	assert.Contains(t, findings, "warn election.passed meeting_notice")
 	assert.NotContains(t, findings, "block election.passed meeting_notice")
 }
 
 func TestPlan_WarnsOfMovedDaysOnlyWhileTheElectionDayIsChosen(t *testing.T) {
 	t.Parallel()
-	isCrowded := func(d Draft) bool {
+	isCrowded := func(d timetable.Draft) bool {
 		return slices.ContainsFunc(plan(t, d).Findings, func(f procedure.Finding) bool {
 			return f.Code == "election.crowded"
 		})
 	}
-	draft := Draft{Day: day(t, "2027-03-21")}
+	draft := timetable.Draft{Day: day(t, "2027-03-21")}
 	require.True(t, isCrowded(draft))
 
 	draft.Running = true

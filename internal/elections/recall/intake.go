@@ -12,6 +12,7 @@ import (
 	"gongzhi/internal/elections"
 	"gongzhi/internal/elections/committee"
 	"gongzhi/internal/elections/election"
+	"gongzhi/internal/elections/election/timetable"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/blocks"
 	"gongzhi/internal/procedure/hook"
@@ -366,7 +367,7 @@ func (intake) PlanDays(in schedule.Planning) (schedule.DayPlan, error) {
 	}
 
 	vote := schedule.DayStep{
-		Key:    election.Vote,
+		Key:    timetable.Vote,
 		Title:  "投票表决",
 		Stage:  Witnesses.Name,
 		Day:    f.Day,

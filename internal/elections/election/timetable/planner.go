@@ -1,4 +1,4 @@
-package election
+package timetable
 
 import (
 	"cmp"
@@ -59,7 +59,7 @@ func (k *planner) workdayOnOrBefore(d calendar.Date) calendar.Date {
 }
 
 // planBackward gives milestone i, on or before election day, the earliest of countBack's day, its legal limit and
-// latestBeforeNext's day, unless the draft chose a day. A milestone with milestoneRule.act moves back to a working day.
+// latestBeforeNext's day, unless the draft chose a day. A milestone with Rule.act moves back to a working day.
 // While the election day is being chosen, it warns if the next milestone forces an earlier day.
 func (k *planner) planBackward(i int) {
 	r, s := k.rows[i], &k.milestones[i]
@@ -134,7 +134,7 @@ func (k *planner) latestBeforeNext(r Rule) calendar.Date {
 	return k.milestone(r.next).Day.AddDays(-1)
 }
 
-// planForward gives milestone i the last day of the period that begins with the milestone milestoneRule.after, unless
+// planForward gives milestone i the last day of the period that begins with the milestone Rule.after, unless
 // the draft chose a day.
 func (k *planner) planForward(i int) {
 	r, s := k.rows[i], &k.milestones[i]

@@ -1,8 +1,7 @@
-package election
+package timetable
 
 import (
 	"errors"
-	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -12,6 +11,47 @@ import (
 	"gongzhi/internal/procedure/schedule"
 	"gongzhi/rules"
 )
+
+func day(t testing.TB, s string) calendar.Date {
+	t.Helper()
+	if s == "" {
+		return calendar.Date{}
+	}
+	d, err := calendar.ParseDate(s)
+	require.NoError(t, err)
+	return d
+}
+
+func pack(t testing.TB) rules.Pack {
+	t.Helper()
+	p, err := rules.District{Province: "四川"}.Load("local.xw.election")
+	require.NoError(t, err)
+	return p
+}
+
+func plan(t testing.TB, d Draft) Plan {
+	t.Helper()
+	p, err := MakePlan(calendar.Official(), d, pack(t))
+	require.NoError(t, err)
+	return p
+}
+
+func days(t testing.TB, pairs ...string) map[string]calendar.Date {
+	t.Helper()
+	m := map[string]calendar.Date{}
+	for i := 0; i < len(pairs); i += 2 {
+		m[pairs[i]] = day(t, pairs[i+1])
+	}
+	return m
+}
+
+func found(p Plan) []string {
+	out := []string{}
+	for _, f := range p.Findings {
+		out = append(out, string(f.Level)+" "+f.Code+" "+f.Field)
+	}
+	return out
+}
 
 // TestCalendars holds two elections day by day: one across the National Day break, one across the Spring Festival.
 func TestCalendars(t *testing.T) {
@@ -229,7 +269,9 @@ func TestFindings(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			at := func(d string) Plan { return plan(t, Draft{Day: day(t, "2026-11-22"), Chosen: days(t, test.key, d)}) }
+			at := func(d string) Plan {
+				return plan(t, Draft{Day: day(t, "2026-11-22"), Chosen: days(t, test.key, d)})
+			}
 			require.NotContains(t, found(at(test.last)), test.finding)
 			p := at(test.beyond)
 			require.Contains(t, found(p), test.finding)
@@ -329,19 +371,6 @@ func TestToday(t *testing.T) {
 	require.Contains(t, at("2026-11-23"), "block election.passed vote")
 }
 
-// TestYears: in autumn a day of the next year is named with it.
-func TestYears(t *testing.T) {
-	t.Parallel()
-	p := plan(t, Draft{Day: day(t, "2027-03-21"), Today: day(t, "2026-10-28"), Chosen: days(t, "final", "2027-03-17")})
-	i := slices.IndexFunc(p.Findings, func(f procedure.Finding) bool { return f.Code == "election.late" })
-	require.Contains(t, p.Findings[i].Message, "最迟日期为2027年3月16日（周二）")
-	last := Check(Form{
-		Day:  day(t, "2026-12-28"),
-		Next: day(t, "2027-01-20"),
-	}, Arrange.Name, map[string]int64{"second_ballot": 10}, day(t, "2026-12-29"))
-	require.Contains(t, last[0].Message, "最迟日期为2027年1月7日（周四）")
-}
-
 // TestUnknownYear: nobody knows yet which days of 2028 are off.
 func TestUnknownYear(t *testing.T) {
 	t.Parallel()
@@ -392,64 +421,6 @@ func TestRefusals(t *testing.T) {
 	_, err = MakePlan(calendar.Official(), Draft{Day: day(t, "2026-11-22")}, other)
 	require.ErrorIs(t, err, &rules.Error{Code: rules.CodeFigureUnknown})
 	require.False(t, errors.As(err, new(*procedure.Error)), "not the user's mistake")
-}
-
-func TestWhatAPlanSaysOfALateOrPastDay(t *testing.T) {
-	t.Parallel()
-	for name, tc := range map[string]struct {
-		today, key, chosen string
-		isRunning          bool
-		want               []string
-	}{
-		"a draft chooses today, too late": {
-			today:  "2026-11-03",
-			key:    RollKey,
-			chosen: "2026-11-03",
-			want:   []string{"block election.late roll 最迟日期为11月2日"},
-		},
-		"a case acts today, too late": {
-			today:     "2026-11-03",
-			key:       RollKey,
-			chosen:    "2026-11-03",
-			isRunning: true,
-			want:      []string{"block election.passed roll 最迟日期11月2日"},
-		},
-		"a case has acted too late": {
-			today:     "2026-11-04",
-			key:       RollKey,
-			chosen:    "2026-11-03",
-			isRunning: true,
-			want:      []string{"block election.late roll 最迟日期为11月2日"},
-		},
-		"a day without a limit has passed": {
-			today: "2026-11-04",
-			key:   Method.Name,
-			want:  []string{"warn election.passed method 尽快办理"},
-		},
-		"a period has ended": {today: "2026-11-04", key: "objection"},
-	} {
-		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			d := Draft{Day: day(t, "2026-11-22"), Today: day(t, tc.today), Running: tc.isRunning}
-			if tc.chosen != "" {
-				d.Chosen = days(t, tc.key, tc.chosen)
-			}
-			about := slices.DeleteFunc(plan(t, d).Findings, func(f procedure.Finding) bool { return f.Field != tc.key })
-			assertFindings(t, about, tc.want...)
-		})
-	}
-}
-
-func TestAStepFollowsOnTheSameDayOnlyWhereThatIsAllowed(t *testing.T) {
-	t.Parallel()
-	p := plan(t, Draft{
-		Day:    day(t, "2026-11-22"),
-		Chosen: days(t, Committee.Name, "2026-10-13", Vetting.Name, "2026-11-06"),
-	})
-	for key, want := range map[string]string{Method.Name: "2026-10-14", Nominees.Name: "2026-11-06"} {
-		s, _ := p.Step(key)
-		require.Equal(t, want, s.Earliest.String(), key)
-	}
 }
 
 func TestADelayedWindowMovesNoDayThatIsOnRecord(t *testing.T) {

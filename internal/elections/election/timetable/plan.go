@@ -1,4 +1,4 @@
-package election
+package timetable
 
 import (
 	"gongzhi/calendar"
@@ -6,9 +6,6 @@ import (
 	"gongzhi/internal/procedure/schedule"
 	"gongzhi/rules"
 )
-
-// This file is the entry point for computing an election's timetable (the plan). Each dated step, called a milestone,
-// is counted from the election day.
 
 // Draft is the input of MakePlan.
 type Draft struct {

@@ -1,4 +1,4 @@
-package election
+package timetable
 
 import (
 	"fmt"

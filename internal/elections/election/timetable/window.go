@@ -1,4 +1,4 @@
-package election
+package timetable
 
 import "gongzhi/calendar"
 
@@ -6,13 +6,14 @@ import "gongzhi/calendar"
 // candidates. Its fields hold the keys of milestones, the dated steps of the election's timetable.
 type Window struct {
 	From, To string
-	// after is the milestone that publishes the notice, and gap the days between it and the first day.
+	// after is the milestone that publishes the notice, and Gap the days between it and the first day.
 	after string
 	Gap   int
 	// then are the milestones that wait for its end. The last of them has a legal limit.
 	then []string
 }
 
+// The periods for registering voters and for nominating candidates.
 var (
 	RegistrationWindow = Window{
 		From:  "registration_from",

@@ -62,7 +62,7 @@ func readPrivateKeyRows(tx *gorm.DB, numbers []string) (keys []privateKeyRow, _ 
 	return keys, db.Wrap(err, "read the keys of the private fields")
 }
 
-// formChanges is the part of a caseDoc that leads to its current form. A whole caseDoc takes much longer to decode.
+// formChanges is the part of a CaseDoc that leads to its current form. A whole CaseDoc takes much longer to decode.
 type formChanges struct {
 	Number  string
 	Amended []int64

@@ -16,8 +16,7 @@ import (
 	"gongzhi/internal/store/projection"
 )
 
-// This file decodes the bodies of projections, so that a damaged row names its case and hides no other row of a list.
-// It also checks whether a case can be read, and keeps the suspects: see package damage.
+// This file checks whether a case can be read, and keeps the suspects: see package damage.
 
 // CheckCase reads a case's filing, events and derived rows, and returns a *damage.Error if one of them cannot be read.
 // Lasting damage comes first. It returns nil for a case that has no row.

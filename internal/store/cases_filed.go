@@ -170,7 +170,7 @@ func (r *Reader) listProjected(ctx context.Context, which db.Condition) ([]proce
 			Form:     json.RawMessage(row.Form),
 		}
 
-		// of a caseDoc, which takes much longer to decode
+		// of a CaseDoc, which takes much longer to decode
 		c, err := projection.DecodeOfCase[struct{ Amended []int64 }](row.Number, row.Body)
 		_, isPast := procedure.PastOf(ctx, row.Number)
 		isWhole := row.Form != "" && !IsBrokenJSON(filed.Form)

@@ -91,7 +91,7 @@ func (r *Reader) FullTextCandidates(words ...string) db.Condition {
 	return db.UnionAll(projection.CasesWhere(db.Where("open = TRUE")), closed)
 }
 
-// SearchCandidates returns queries for sets of cases, each of which contains all that searchCases finds for words. Unit
+// SearchCandidates returns queries for sets of cases, each of which contains all that SearchCases finds for words. Unit
 // names change and are not indexed, so a word that occurs in a unit's name gets its own set, which includes the cases
 // that name such a unit.
 func (r *Reader) SearchCandidates(tx *gorm.DB, words []string) (sets []db.Condition, err error) {

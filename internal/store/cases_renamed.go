@@ -17,7 +17,7 @@ import (
 const HolderName = `coalesce((SELECT coalesce(successor.name || '（原' || own.name || '）', own.name) FROM units AS own
 	LEFT JOIN units AS successor ON successor.code = own.merged_into WHERE own.code = tasks.holder_unit AND own.former <> ''), '')`
 
-// holderNames selects holderName for an open task, and the present and the former names of its unit for a closed one.
+// holderNames selects HolderName for an open task, and the present and the former names of its unit for a closed one.
 const holderNames = `CASE WHEN tasks.open THEN ` + HolderName +
 	` ELSE coalesce((SELECT name FROM units WHERE code = tasks.holder_unit), '') END,
 	coalesce((SELECT former FROM units WHERE code = tasks.holder_unit), '')`

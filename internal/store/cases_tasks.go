@@ -27,6 +27,7 @@ func (r *Reader) decodeTask(number, body string) (record.Task, error) {
 	return t, err
 }
 
+// DecodeTaskRow decodes a task and fills in the present name of its procedure.
 func (r *Reader) DecodeTaskRow(row projection.TaskRow) (record.Task, error) {
 	return r.decodeTask(row.CaseNumber, row.Body)
 }

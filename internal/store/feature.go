@@ -32,7 +32,7 @@ func (r *Reader) Rolls() *rolls.Safe { return r.safe }
 func (s *Store) EngineTime() time.Time { return s.now() }
 
 // FilterCases limits q to the rows of table whose cases a scope sees; table needs the columns "number" and "unit". A
-// unit, if given, selects that unit and those below it. A text, if given, is searched as by searchCases.
+// unit, if given, selects that unit and those below it. A text, if given, is searched as by SearchCases.
 func FilterCases(q *gorm.DB, s record.Scope, table, unit, text string) *gorm.DB {
 	q = visibility.LimitToScope(q, s, table, "number")
 	if unit != "" {

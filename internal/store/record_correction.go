@@ -15,8 +15,8 @@ import (
 	"gongzhi/internal/store/projection"
 )
 
-// This file records corrections (更正), which fix a value that was entered by mistake, and applies them to the tables
-// that pages read.
+// This file records corrections (更正), which fix a value that was entered by mistake, by completing their
+// events.
 
 // commandOf returns the stored command that caused an event, with its private fields encrypted.
 func commandOf(tx *gorm.DB, e procedure.Event) (record.Command, error) {

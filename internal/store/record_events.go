@@ -97,8 +97,10 @@ func (r eventRow) event() (procedure.Event, error) {
 	return e, damage.Of(r.CaseNumber, err)
 }
 
+// ErrBrokenJSON is the cause of the error for a stored text that IsBrokenJSON.
 var ErrBrokenJSON = errors.New("not valid JSON")
 
+// IsBrokenJSON reports whether a stored text is neither empty nor valid JSON.
 func IsBrokenJSON(text []byte) bool { return len(text) > 0 && !json.Valid(text) }
 
 // uncheckedEvent is event without a look at the payload and the fields.

@@ -17,6 +17,7 @@ import (
 // The feed lists the events of all cases in one global order. Pages that update live, API clients and webhook
 // subscriptions read it to learn what has changed.
 
+// ChangeRow is an entry of the feed of changes.
 type ChangeRow struct {
 	ID         int64 `gorm:"primaryKey;autoIncrement:false"`
 	CaseNumber string

@@ -104,7 +104,7 @@ func (r *Reader) readFiling(ctx context.Context, number string, allVersions bool
 type storedFiling struct {
 	filingRow
 	key     *privateKeyRow // nil: the case has no private fields
-	amended []int64        // see caseDoc.Amended
+	amended []int64        // see CaseDoc.Amended
 }
 
 // readStoredFiling takes one statement, since most pages of a case read its form. A case that has not started yet has

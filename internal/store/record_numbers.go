@@ -11,6 +11,7 @@ import (
 	"gongzhi/internal/store/db"
 )
 
+// FormatCaseNumber returns the nth case number of a district's series.
 func FormatCaseNumber(district, prefix string, year int, n int64) string {
 	return fmt.Sprintf("%s-%s-%d-%03d", district, prefix, year, n)
 }

@@ -11,6 +11,7 @@ import (
 	"gongzhi/internal/store/db"
 )
 
+// SettingRow is a named value.
 type SettingRow struct {
 	ID    string `gorm:"primaryKey"`
 	Value string

@@ -11,6 +11,7 @@ import (
 // This file stores "warned payments": payments that went ahead despite a warning, and advances whose case ended without
 // an approval.
 
+// WarnedPaymentsTable is the table of warned payments. A row has the JSON of a record.WarnedPayment.
 const WarnedPaymentsTable = "warned_payments"
 
 type warnedPaymentRow struct {

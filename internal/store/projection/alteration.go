@@ -65,7 +65,7 @@ func (f *Fold) NoteAlteration(e procedure.Event, how record.Alteration) {
 	})
 }
 
-// retractAlteration takes back what noteAlteration has noted for the event seq.
+// retractAlteration takes back what NoteAlteration has noted for the event seq.
 func (f *Fold) retractAlteration(seq int64, how record.Alteration) {
 	f.alterations = append(f.alterations, AlterationRow{
 		CaseNumber:  f.Number,

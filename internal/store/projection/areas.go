@@ -12,6 +12,10 @@ import (
 	"gongzhi/internal/store/visibility"
 )
 
+// This file maintains the table case_areas, an index from each organisational unit to the cases that it, or a unit
+// below it, has handled. Units form a tree, and a path such as "/T/XW/" names a subtree. A confined case, which only
+// its participants and some oversight posts may see, is indexed under separate paths.
+
 // areaRow links a case to the path of a unit that has held it, or of any unit above that one.
 type areaRow struct {
 	Path       string `gorm:"primaryKey"`

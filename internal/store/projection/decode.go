@@ -37,7 +37,7 @@ func ScanOfCase[V any](rows *sql.Rows) (v V, _ error) {
 	return DecodeOfCase[V](number, body)
 }
 
-// WithBodies makes a query of the table cases select the columns that listOfCases needs.
+// WithBodies makes a query of the table cases select the columns that ListOfCases needs.
 func WithBodies(q *gorm.DB) *gorm.DB { return q.Select("number AS case_number, body") }
 
 // ListOfCases decodes the rows of a query that selects case_number and body. It returns the readable ones, together

@@ -173,7 +173,7 @@ func (f *Fold) Apply(events []procedure.Event, after func(*Fold, procedure.Event
 }
 
 // summarize recomputes the case's task count, next deadline, card and flags from its open tasks (see
-// summarizeTasks). It also marks the case as paused if it has open tasks, none of them has a deadline, and a clock
+// SummarizeTasks). It also marks the case as paused if it has open tasks, none of them has a deadline, and a clock
 // of the case is paused (补正).
 func (f *Fold) summarize() error {
 	c := &f.Doc

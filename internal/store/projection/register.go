@@ -29,17 +29,17 @@ type RegisterEntryRow struct {
 	Unit       string
 	RowID      string
 	NameID     string
-	RowKey     string // see rowKey
-	Readers    string // see readersColumn
+	RowKey     string // see RowKey
+	Readers    string // see ReadersColumn
 	At         int64
 	State      string
 	Name       string
 	Search     string
 	Heads      string // []record.RegisterColumn
-	Body       string // []storedCell: those that were filled or are private, the name first
+	Body       string // []StoredCell: those that were filled or are private, the name first
 	ImportedBy string // the name of the user who imported the entry; empty if a case wrote it
 
-	withdrawn bool // saveEntries deletes it
+	withdrawn bool // SaveEntries deletes it
 }
 
 // StoredCell is a cell with its value, or a private one with the field of the case that has the value.
@@ -205,7 +205,7 @@ var unsearchableTypes = []procedure.FieldType{
 	procedure.FieldMoney, procedure.FieldYes, procedure.FieldUnit, procedure.FieldUnits,
 }
 
-// Source returns the number of the case that wrote the entry, or importedLabel for an imported entry.
+// Source returns the number of the case that wrote the entry, or ImportedLabel for an imported entry.
 func (e RegisterEntryRow) Source() string {
 	if e.ImportedBy != "" {
 		return importedLabel
@@ -256,10 +256,10 @@ func (e RegisterEntryRow) ApplyTo(row *record.RegisterRow) error {
 	return nil
 }
 
-// importedLabel is shown in place of the case number of an imported entry.
+// ImportedLabel is shown in place of the case number of an imported entry.
 const importedLabel = "导入"
 
-// readersColumn returns the value of the column readers: «district», «case», or the roles of the named posts,
+// ReadersColumn returns the value of the column readers: «district», «case», or the roles of the named posts,
 // each between commas.
 func readersColumn(p procedure.Registered) string {
 	if p.Readers != procedure.ReadersPosts {

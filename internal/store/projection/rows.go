@@ -241,7 +241,7 @@ type TaskDoc struct {
 	// Misrouted is set if a later revision has shown that the case belongs elsewhere. The case then does not count as
 	// work of this task's unit.
 	Misrouted bool `json:"misrouted,omitempty"`
-	// Superseded is set if a later task repeats this one. See fold.supersede.
+	// Superseded is set if a later task repeats this one. See Fold.supersede.
 	Superseded bool `json:"superseded,omitempty"`
 }
 

@@ -41,7 +41,7 @@ const (
 		UNION ALL SELECT 'stages', case_number, id, seq, body FROM stages WHERE case_number IN ?
 		UNION ALL SELECT 'deadlines', case_number, id, seq, body FROM deadlines WHERE case_number IN ?
 		UNION ALL SELECT 'notices', case_number, id, seq, body FROM notices WHERE case_number IN ?`
-	// selectCurrentRows must select the same rows as the filter functions that newFold passes to newShelf.
+	// selectCurrentRows must select the same rows as the filter functions that NewFold passes to newShelf.
 	selectCurrentRows = `SELECT 'cases', number, number, 1, body FROM cases WHERE number IN ?
 		UNION ALL SELECT 'tasks', case_number, id, opened_seq, body FROM tasks WHERE case_number IN ? AND superseded = FALSE
 		UNION ALL SELECT 'waits', case_number, id, seq, body FROM waits WHERE case_number IN ? AND ` + StillOpen + `

@@ -33,7 +33,7 @@ type durationRow struct {
 	Late         bool
 	Silent       bool
 	Returned     bool
-	Card         string // the worst card that the task has had, or backfilledCard
+	Card         string // the worst card that the task has had, or BackfilledCard
 	Stood        string // the pauses of the clock, as formatPauses writes them
 }
 

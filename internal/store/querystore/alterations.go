@@ -13,7 +13,7 @@ import (
 	"gongzhi/internal/store/visibility"
 )
 
-// This file stores and queries alterations: changes made to a case after the fact, such as a correction or a deadline
+// This file queries alterations: changes made to a case after the fact, such as a correction or a deadline
 // that was moved after it had passed. Auditors list and count cases by them.
 
 // CountAlteredCases returns, for each of some alterations, how many cases Cases lists for f with that one in

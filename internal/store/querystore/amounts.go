@@ -13,7 +13,8 @@ import (
 	"gongzhi/internal/store/projection"
 )
 
-// This file reads the amounts of cases, which are stored with the words of their forms: see money.FindCaseAmount.
+// This file adds and sorts by the amounts of cases, which are stored with the words of their forms: see
+// money.FindCaseAmount.
 
 // sumAmounts takes two queries of case numbers: the cases that include others, and all that match.
 const sumAmounts = `SELECT count(*), count(CASE WHEN is_part THEN 1 END),
@@ -61,9 +62,8 @@ func (r *Reader) narrowedCases(tx *gorm.DB, s record.Scope, f record.CaseFilter)
 	if err != nil || !found {
 		return matching, err
 	}
-	return r.db.JoinByLookup(matching, set, "case_number", projection.CasesTable, "number").
-			Session(&gorm.Session{}),
-		nil
+	narrowed := r.db.JoinByLookup(matching, set, "case_number", projection.CasesTable, "number")
+	return narrowed.Session(&gorm.Session{}), nil
 }
 
 var largestAmounts = db.Descending("cases.amount", "sort_key", "number")

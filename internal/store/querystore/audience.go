@@ -10,10 +10,6 @@ import (
 	"gongzhi/internal/store/db"
 )
 
-// This file maintains the table case_areas, an index from each organisational unit to the cases that it, or a unit
-// below it, has handled. Units form a tree, and a path such as "/T/XW/" names a subtree. A confined case, which only
-// its participants and some oversight posts may see, is indexed under separate paths.
-
 // Audience returns the unit paths and holders through which a user may see at least one of the cases.
 func (r *Reader) Audience(ctx context.Context, numbers []string) (*record.Audience, error) {
 	a := &record.Audience{Paths: map[string]bool{}, Holders: map[procedure.Holder]bool{}}

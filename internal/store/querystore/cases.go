@@ -111,9 +111,8 @@ func (r *Reader) casesMatching(tx *gorm.DB, s record.Scope, f record.CaseFilter)
 		return nil, db.Invalid(store.CodeFilter, "筛选条件 %.40q 无效", f.Focus)
 	}
 	c := visibility.To(s, projection.CasesTable, "number").And(chosen)
-	return r.filterCases(db.Fresh(tx).Table(projection.CasesTable).Where(c.SQL(), c.Args()...), s, f).
-			Session(&gorm.Session{}),
-		nil
+	chosenCases := db.Fresh(tx).Table(projection.CasesTable).Where(c.SQL(), c.Args()...)
+	return r.filterCases(chosenCases, s, f).Session(&gorm.Session{}), nil
 }
 
 // findFirstCases returns the first n cases that the query matching accepts, in the order of keys, a sorted query

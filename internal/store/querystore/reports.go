@@ -203,7 +203,7 @@ func (w workdays) countUnpausedDays(odd string) (int, error) {
 	return max(n, 0), nil
 }
 
-// countBetween counts the working days in (after, through]. Both are day numbers: see dayNumber.
+// countBetween counts the working days in (after, through]. Both are day numbers: see DayNumber.
 func (w workdays) countBetween(after, through int64) int {
 	return w.cal.WorkdaysBetween(projection.Epoch.AddDays(int(after)), projection.Epoch.AddDays(int(through)))
 }

@@ -101,7 +101,7 @@ func waitSegmentExpr(g *procedure.Graph) (_ clause.Expr, hasWaits bool) {
 		asExpr(db.JoinSQL(" ", branches)), asExpr(hasTask)), true
 }
 
-// mentionsWait matches the waits whose code fits a pattern of GraphStep.Waits. Like mentionsStage, it reads the body as
+// mentionsWait matches the waits whose code fits a pattern of GraphStep.Waits. Like MentionsStage, it reads the body as
 // text, so that a damaged row does not fail the query.
 func mentionsWait(pattern string) db.Condition {
 	return db.Where("waits.body LIKE ?", jsonlike.WaitWithCode(pattern))

@@ -76,7 +76,7 @@ func readableImports(s record.Scope, table string) db.Condition {
 	return db.Where(table + ".imported_by <> ''").And(db.Either(list))
 }
 
-// newKeyAdder returns a function that copies an imported row's values and adds, under keyMember, the digest of its
+// newKeyAdder returns a function that copies an imported row's values and adds, under KeyMember, the digest of its
 // valid document number.
 func (s *Store) newKeyAdder(
 	tx *gorm.DB, p procedure.Registered,

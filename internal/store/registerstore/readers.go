@@ -32,6 +32,7 @@ func readableEntries(r record.RegisterReader, table string) db.Condition {
 	return db.Either(list)
 }
 
+// QueryReadableEntries starts a query of the entries that a reader may read.
 func QueryReadableEntries(tx *gorm.DB, r record.RegisterReader) *gorm.DB {
 	c := readableEntries(r, projection.EntriesTable)
 	return db.Fresh(tx).Table(projection.EntriesTable).Where(c.SQL(), c.Args()...)

@@ -126,7 +126,7 @@ func (r *Reader) Registers(
 	return list, nil
 }
 
-// filterRegisterRows returns the query for the rows that match a filter, with the columns of registerRowsBefore.
+// filterRegisterRows returns the query for the rows that match a filter, with the columns of RegisterRowsBefore.
 func (r *Reader) filterRegisterRows(tx *gorm.DB, f record.RegisterFilter) (*gorm.DB, error) {
 	chosen := unittable.InSubtree("unit", f.Unit)
 	if f.ID != "" {
@@ -301,7 +301,7 @@ func (r *Reader) RegisterNames(
 }
 
 // namedEntries starts a query of the readable entries that are grouped into rows by their name, and not by a
-// key (see rowKey).
+// key (see RowKey).
 func namedEntries(tx *gorm.DB, reader record.RegisterReader) *gorm.DB {
 	return QueryReadableEntries(tx, reader).Where("row_key = ''")
 }

@@ -220,7 +220,7 @@ func (d loadedDefinition) outdated() []string {
 	if d.Retired {
 		return nil
 	}
-	return cmp.Or(d.inForce, d.text).Outdated()
+	return flow.Outdated(cmp.Or(d.inForce, d.text))
 }
 
 func (d loadedDefinition) auditEntry(what string) record.AuditEntry {
@@ -317,7 +317,7 @@ func (s *Service) getDefinition(ctx context.Context, in *rest.KindPath) (*rest.R
 // returns nil if none.
 func (s *Service) diffDefinitions(before, text *flow.Definition) []flow.Difference {
 	if before == nil {
-		before = text.Origin()
+		before = flow.Origin(text)
 	}
 	if before == nil {
 		return nil
@@ -479,6 +479,6 @@ func (s *Service) exportDefinition(ctx context.Context, in *definitionFileInput)
 		}
 		d.text = p.Source
 	}
-	file, err := d.text.File()
+	file, err := flow.Write(d.text)
 	return rest.File(d.text.Name+".yaml", "application/yaml", file), err
 }

@@ -98,8 +98,8 @@ func (s *Service) staffFindings(
 	}
 
 	in := districtView{Roster: roster, code: d.District, units: units, drafted: text.Procedure()}
-	if flaws, warnings = text.CheckIn(in); len(flaws) == 0 {
-		flaws = text.CheckVacancies(roster.Held)
+	if flaws, warnings = flow.CheckIn(text, in); len(flaws) == 0 {
+		flaws = flow.CheckVacancies(text, roster.Held)
 	}
 
 	count := func(seat procedure.Seat) (all, vacant int) {
@@ -108,7 +108,7 @@ func (s *Service) staffFindings(
 		}
 		return roster.Count(in.drafted, seat)
 	}
-	return flaws, append(text.Warnings(count), warnings...), nil
+	return flaws, append(flow.Warnings(text, count), warnings...), nil
 }
 
 // districtView is a district's units and staff, against which a draft is checked. It implements flow.District.

@@ -18,7 +18,7 @@ import (
 func TestAnEditedFileIsImportedAndCanBeSaved(t *testing.T) {
 	t.Parallel()
 	admin, want := servertest.New(t).As("admin"), flow.Template("simple")
-	exported, err := want.File()
+	exported, err := flow.Write(want)
 	require.NoError(t, err)
 	file := strings.NewReplacer("\n", "\r\n", "workday", "工作日").Replace(string(exported))
 	imports := func(body servertest.Object) *flow.Definition {

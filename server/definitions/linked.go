@@ -60,7 +60,7 @@ func (s *Service) checkLinkedProcedures(
 		}
 
 		flaws, warnings = append(flaws, found...), append(warnings, warned...)
-		warnings = append(warnings, d.text.WarnOfUnapprovedChild(*l, inForce[child.Kind])...)
+		warnings = append(warnings, flow.WarnOfUnapprovedChild(d.text, *l, inForce[child.Kind])...)
 	}
 
 	broken, err := s.findBrokenParents(ctx, d, all, posts)
@@ -137,7 +137,7 @@ func (s *Service) checkChildStep(
 	intake hook.Intake,
 	who procedure.Filer,
 ) (flaws, warnings []flow.Flaw, err error) {
-	if flaws, warnings = d.CheckOpen(l, child); len(flaws) > 0 || who.Actor.Unit == "" {
+	if flaws, warnings = flow.CheckOpen(d, l, child); len(flaws) > 0 || who.Actor.Unit == "" {
 		return flaws, warnings, nil
 	}
 	if who, err = s.Cases.FilerIn(ctx, who.District, who.Actor); err != nil {

@@ -159,7 +159,7 @@ func (s *Service) collectFindings(ctx context.Context, d loadedDefinition) (find
 		return findings{}, err
 	}
 
-	found.flaws = append(found.flaws, d.text.CheckConnections(registered)...)
+	found.flaws = append(found.flaws, flow.CheckConnections(d.text, registered)...)
 	found.flaws = append(found.flaws, proof.unlawful...)
 	held := slicex.Index(roster.Posts(), func(post record.Post) (procedure.Role, bool) { return post.Role, true })
 
@@ -181,7 +181,7 @@ func (s *Service) collectFindings(ctx context.Context, d loadedDefinition) (find
 		}
 	}
 
-	found.warnings = source.WithoutWarningsOfTemplate(found.warnings)
+	found.warnings = flow.WithoutWarningsOfTemplate(source, found.warnings)
 	flaws, warnings, err := s.checkLinkedProcedures(ctx, d, roster.Posts())
 	found.flaws = source.LocateInSource(append(found.flaws, flaws...))
 	found.warnings = source.LocateInSource(slices.Concat(proof.doubts, found.warnings, warnings))

@@ -38,7 +38,7 @@ func TestAStreetsFileOfAnEarlierFormatKeepsItsGuessedMeanings(t *testing.T) {
 	for _, v := range []definitions.DefinitionView{created, saved} {
 		require.Equal(t, "XW-01", v.Definition.StreetCode())
 		require.False(t, v.Definition.DeclaresMeanings())
-		file, err := v.Definition.File()
+		file, err := flow.Write(&v.Definition)
 		require.NoError(t, err)
 		_, err = flow.Read(file)
 		require.NoError(t, err)

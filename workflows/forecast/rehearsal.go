@@ -45,7 +45,7 @@ func Rehearse(
 	ctx context.Context, c Case, def *flow.Definition, way flow.Way, now time.Time,
 ) ([]procedure.Event, error) {
 	def = def.Expand()
-	way = def.ShiftToToday(way, calendar.DateOf(now))
+	way = flow.ShiftToToday(def, way, calendar.DateOf(now))
 	c.Plan = withStandIns(def, c.Plan)
 
 	r := &rehearsal{

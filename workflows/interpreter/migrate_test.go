@@ -292,8 +292,8 @@ func withoutRaces(d *flow.Definition) {
 }
 
 func versionsText(old, next *flow.Definition) string {
-	from, _ := old.File()
-	to, _ := next.File()
+	from, _ := flow.Write(old)
+	to, _ := flow.Write(next)
 	return fmt.Sprintf("%s\n---\n%s", from, to)
 }
 

@@ -256,7 +256,7 @@ func TestProperty_ProvenWaysHappen(t *testing.T) {
 			for _, way := range flow.Check(d).Ways {
 				events := rehearse(t, d, way)
 				if !way.Raced {
-					file, _ := d.File()
+					file, _ := flow.Write(d)
 					require.Equal(t, planned(d, way), said(events), "%s", file)
 					require.Equal(t, d.Line(way.End).End.Text,
 						wt.Payload[procedure.Closed](events[len(events)-1]).Outcome.Result, "%s", file)

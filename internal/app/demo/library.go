@@ -241,7 +241,7 @@ func (w *walk) fileCase() error {
 		return err
 	}
 	w.filed = calendar.DateOf(now)
-	w.way = w.def.ShiftToToday(w.way, w.filed)
+	w.way = flow.ShiftToToday(w.def, w.way, w.filed)
 	if err := w.fillForm(w.way.Form, "", w.by); err != nil {
 		return err
 	}

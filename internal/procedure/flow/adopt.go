@@ -2,7 +2,6 @@ package flow
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 
 	"gongzhi/internal/procedure"
@@ -18,8 +17,8 @@ func (s *Stage) reportedFields() []string {
 	return slicex.FilterMap(s.Updates, func(name string) (string, bool) { return s.Adopts[name], s.Adopts[name] != "" })
 }
 
-// reportsOf returns the fields from which some stage adopts a value for one of the given fields.
-func (d *Definition) reportsOf(fields []string) (reported []string) {
+// ReportsOf returns the fields from which some stage adopts a value for one of the given fields.
+func (d *Definition) ReportsOf(fields []string) (reported []string) {
 	for _, l := range d.Lines() {
 		for _, name := range fields {
 			if l.Ask != nil && l.Ask.Adopts[name] != "" {
@@ -66,40 +65,17 @@ func (d *Definition) finalReport(reported *Field, verifying string) procedure.Fi
 	}
 }
 
-// checkAdoptions checks that a stage adopts only fields that it updates, each from a like field of an earlier stage.
-func (c *checker) checkAdoptions(l Line) {
-	d := c.d
-	for _, name := range slices.Sorted(maps.Keys(l.Ask.Adopts)) {
-		f, reported := d.Field(name), d.Field(l.Ask.Adopts[name])
-		switch {
-		case f == nil || !slices.Contains(l.Ask.Updates, name):
-			c.addFlaw("change.adopts", "仅本环节更新的字段可采用报告的内容")
-		case reported == nil || reported.At == "" || !d.isLater(l.Name, reported.At) || d.inLane(reported.At):
-			c.addFlaw("change.adopts", "「%s」仅可采用此前环节填写的字段，分支内填写的字段除外", f.Title)
-		case !f.canAdopt(*reported):
-			c.addFlaw("change.adopts", "「%s」仅可采用类型相同的文字、电话或银行账号字段，且两者须同为保密或同为不保密", f.Title)
-		}
-	}
-}
-
-// canAdopt reports whether f can take the value of another field. No condition compares fields of these types, so the
-// paths of a case do not depend on the value.
-func (f Field) canAdopt(reported Field) bool {
-	types := []procedure.FieldType{procedure.FieldText, procedure.FieldPhone, procedure.FieldAccount}
-	return slices.Contains(types, f.Type) && f.Type == reported.Type && (len(f.Only) > 0) == (len(reported.Only) > 0)
-}
-
 // checkReportedChange adds a finding if a stage reports values that would change nothing when they are adopted.
-func (r *formReader) checkReportedChange() {
+func (r *FormReader) checkReportedChange() {
 	d := r.Definition
 	var asked []Field
 	for _, f := range d.Form {
-		for _, name := range d.reportsOf([]string{f.Name}) {
-			reported, value := d.Field(name), r.values.Get(name).Is
+		for _, name := range d.ReportsOf([]string{f.Name}) {
+			reported, value := d.Field(name), r.Values.Get(name).Is
 			if reported.At != r.who.Stage {
 				continue
 			}
-			if value != "" && value != r.values.Get(f.Name).Is {
+			if value != "" && value != r.Values.Get(f.Name).Is {
 				return
 			}
 			asked = append(asked, *reported)
@@ -107,7 +83,7 @@ func (r *formReader) checkReportedChange() {
 	}
 
 	isBlocking := func(f procedure.Finding) bool { return f.Level == procedure.Block }
-	if len(asked) > 0 && !slices.ContainsFunc(r.findings, isBlocking) {
+	if len(asked) > 0 && !slices.ContainsFunc(r.Findings, isBlocking) {
 		r.addError("amend.unchanged", asked[len(asked)-1], "所填内容与现有的相同，无需变更")
 	}
 }

@@ -58,7 +58,7 @@ func (d *Definition) Advance(w Walk, list []Line, r Result, before Values, chang
 
 	next, acts := w.Next(list, r)
 	values := valueSource(overlay{change.Form, next.Known})
-	path := slices.Concat(w.Path, []Visit{{w.At, d.changeableInputs(list, w, values)}})
+	path := slices.Concat(w.Path, []Visit{{w.At, d.ChangeableInputs(list, w, values)}})
 	switch {
 	case r.Answer == procedure.Return && next.Straight != "":
 		next.Returned = w.Path
@@ -70,7 +70,7 @@ func (d *Definition) Advance(w Walk, list []Line, r Result, before Values, chang
 			break
 		}
 		skipped := slices.DeleteFunc(slices.Clone(w.Returned), func(v Visit) bool {
-			return indexOnPath(path, v.At) >= 0
+			return IndexOnPath(path, v.At) >= 0
 		})
 		if (!d.canSkip(list, skipped, rerun.At, values, change.Filled) ||
 			d.mustReissue(list, skipped, w.At, change.Filled)) &&
@@ -84,16 +84,16 @@ func (d *Definition) Advance(w Walk, list []Line, r Result, before Values, chang
 	if next.Out != "" {
 		return next, acts
 	}
-	if i := indexOnPath(path, next.At); i >= 0 {
+	if i := IndexOnPath(path, next.At); i >= 0 {
 		path = path[:i]
 	}
 
-	stale := slices.IndexFunc(path, func(v Visit) bool { return d.hasChangedInputs(v, values) })
+	stale := slices.IndexFunc(path, func(v Visit) bool { return d.HasChangedInputs(v, values) })
 	if stale < 0 && d.correctionVoidsAnswer(list[w.At], r.Answer, w.Known, before, change.Form) {
-		stale = indexOnPath(path, w.At)
+		stale = IndexOnPath(path, w.At)
 	}
 
-	if stale >= 0 && !isRefusal(list, next.At) && allowed() {
+	if stale >= 0 && !IsRefusal(list, next.At) && allowed() {
 		for _, aside := range slices.Compact([]string{w.Aside, next.Aside}) {
 			if aside != "" {
 				acts = append(acts, Act{Do: Stop, Clock: aside})
@@ -106,14 +106,15 @@ func (d *Definition) Advance(w Walk, list []Line, r Result, before Values, chang
 	return next, acts
 }
 
-func indexOnPath(path []Visit, at int) int {
+// IndexOnPath returns the index in path of the first visit to the line with the index at, or -1.
+func IndexOnPath(path []Visit, at int) int {
 	return slices.IndexFunc(path, func(v Visit) bool { return v.At == at })
 }
 
-// isRefusal reports whether list[at], skipping lines that issue documents, unconditionally ends the case in a state
+// IsRefusal reports whether list[at], skipping lines that issue documents, unconditionally ends the case in a state
 // other than Completed.
-func isRefusal(list []Line, at int) bool {
-	at = skipDocuments(list, at)
+func IsRefusal(list []Line, at int) bool {
+	at = SkipDocuments(list, at)
 	return at < len(list) && len(list[at].When) == 0 && list[at].End != nil && list[at].End.State != procedure.Completed
 }
 
@@ -122,16 +123,16 @@ func isRefusal(list []Line, at int) bool {
 // (filled), no visit may ask for fields.
 func (d *Definition) canSkip(list []Line, skipped []Visit, onward int, values valueSource, filled bool) bool {
 	return len(skipped) > 0 && skipped[0].At == onward && !slices.ContainsFunc(skipped, func(v Visit) bool {
-		return d.hasChangedInputs(v, values) ||
-			(filled && slices.ContainsFunc(flattenLines(list[v.At:v.At+1]), func(l *Line) bool {
-				return len(d.fieldsAskedAt(l.Name)) > 0
+		return d.HasChangedInputs(v, values) ||
+			(filled && slices.ContainsFunc(FlattenLines(list[v.At:v.At+1]), func(l *Line) bool {
+				return len(d.FieldsAskedAt(l.Name)) > 0
 			}))
 	})
 }
 
-// hasChangedInputs reports whether values differ from the inputs of the visit v. A stage's field that is empty now
+// HasChangedInputs reports whether values differ from the inputs of the visit v. A stage's field that is empty now
 // counts as unchanged.
-func (d *Definition) hasChangedInputs(v Visit, values valueSource) bool {
+func (d *Definition) HasChangedInputs(v Visit, values valueSource) bool {
 	return slices.ContainsFunc(v.Inputs, func(was Value) bool {
 		is := values.Get(was.Name)
 		if f := d.Field(was.Name); f != nil && f.At != "" && is.Is == "" && !d.isComputedFromFiling(f.Name) {
@@ -143,7 +144,7 @@ func (d *Definition) hasChangedInputs(v Visit, values valueSource) bool {
 		}
 		// An update during the execution does not count as a change, because the line read the value that
 		// was right at its time.
-		return values.Get(executing).Is == "" || !d.isUpdatable(was.Name)
+		return values.Get(ExecutingFlag).Is == "" || !d.IsUpdatable(was.Name)
 	})
 }
 
@@ -159,22 +160,22 @@ func (d *Definition) correctionVoidsAnswer(l Line, answer procedure.Answer, know
 	}
 
 	after = after.With(known...)
-	if after.Hold(given.When) || !l.Ask.offersAnswer(after) {
+	if after.Hold(given.When) || !l.Ask.OffersAnswer(after) {
 		return false
 	}
 
 	tests := slices.DeleteFunc(slices.Clone(given.When), func(t Test) bool {
-		return !d.isFiledField(t.Of) && (!t.isExtended() || !slices.ContainsFunc(namesIn(t), d.isFiledField)) &&
-			!slices.ContainsFunc(namesIn(t), d.isComputedFromFiling)
+		return !d.IsFiledField(t.Of) && (!t.isExtended() || !slices.ContainsFunc(NamesIn(t), d.IsFiledField)) &&
+			!slices.ContainsFunc(NamesIn(t), d.isComputedFromFiling)
 	})
 	return !after.Hold(tests) && before.With(known...).Hold(tests)
 }
 
-// changeableInputs returns the values that the walk's current line depends on and that can still change after
+// ChangeableInputs returns the values that the walk's current line depends on and that can still change after
 // it: the filing's fields if some stage corrects them, and the fields and answers of earlier stages if a return
 // can skip the line.
-func (d *Definition) changeableInputs(list []Line, w Walk, values valueSource) (inputs Values) {
-	correctable := d.isCorrectable()
+func (d *Definition) ChangeableInputs(list []Line, w Walk, values valueSource) (inputs Values) {
+	correctable := d.IsCorrectable()
 	returns := slices.ContainsFunc(list, func(l Line) bool { return l.Ask != nil && len(l.Ask.Back) > 0 })
 	if !correctable && !returns {
 		return nil
@@ -183,7 +184,7 @@ func (d *Definition) changeableInputs(list []Line, w Walk, values valueSource) (
 	isEarlier := func(name string) bool {
 		field := d.Field(name)
 		givesValue := func(l *Line) bool { return l.Name == name || (field != nil && field.At == l.Name) }
-		return slices.ContainsFunc(w.Path, func(v Visit) bool { return findLine(list[v.At:v.At+1], givesValue) != nil })
+		return slices.ContainsFunc(w.Path, func(v Visit) bool { return FindLine(list[v.At:v.At+1], givesValue) != nil })
 	}
 
 	for _, name := range d.dependencies(list[w.At]) {
@@ -217,17 +218,17 @@ func (d *Definition) dependencies(l Line) (names []string) {
 		}
 		names = slices.Concat(names, d.shapingFields(l.Name), d.approvedAmounts(l))
 	case l.Issue != nil:
-		names = append(l.neededNames(), d.documentInputs(l)...)
+		names = append(l.NeededNames(), d.DocumentInputs(l)...)
 	case l.Call != nil: // private fields never reach the workflow
 		names = slices.Clone(l.Call.Fields)
 	case l.Open != nil:
 		names = append(d.fieldsPassedToChild(l),
-			slices.DeleteFunc(l.neededNames(), func(name string) bool { return d.Field(name) == nil })...)
+			slices.DeleteFunc(l.NeededNames(), func(name string) bool { return d.Field(name) == nil })...)
 	case l.Each != nil, l.Show != nil, l.Wait != nil:
-		names = slices.DeleteFunc(l.neededNames(), func(name string) bool { return d.Field(name) == nil })
+		names = slices.DeleteFunc(l.NeededNames(), func(name string) bool { return d.Field(name) == nil })
 	}
 
-	names = append(names, namesIn(tests...)...)
+	names = append(names, NamesIn(tests...)...)
 	if l.Every == nil {
 		for _, inner := range slices.Concat(l.Lists()...) {
 			names = append(names, d.dependencies(inner)...)
@@ -240,15 +241,15 @@ func (d *Definition) dependencies(l Line) (names []string) {
 // shapingFields returns the filing's fields that decide which fields a stage asks for, limit their values or are the
 // sources of its lane's computed fields. It omits private ones, which never reach the workflow.
 func (d *Definition) shapingFields(stage string) []string {
-	names := d.laneSourceFields(stage)
-	for _, name := range d.fieldsAskedAt(stage) {
+	names := d.LaneSourceFields(stage)
+	for _, name := range d.FieldsAskedAt(stage) {
 		names = append(names, d.Field(name).Within)
 		for _, t := range d.Field(name).When {
 			names = append(names, t.Of)
 		}
 	}
 	return slices.DeleteFunc(names, func(name string) bool {
-		return !d.isFiledField(name) || len(d.Field(name).Only) > 0
+		return !d.IsFiledField(name) || len(d.Field(name).Only) > 0
 	})
 }
 
@@ -272,22 +273,22 @@ func (d *Definition) fieldsPassedToChild(l Line) []string {
 	//workflowcheck:ignore the values are sorted
 	names := slices.Sorted(maps.Values(l.Open.Take))
 	return slices.DeleteFunc(names, func(name string) bool {
-		return !d.isFiledField(name) || len(d.Field(name).Only) > 0
+		return !d.IsFiledField(name) || len(d.Field(name).Only) > 0
 	})
 }
 
-// fieldsAskedAt returns the names of the fields that a stage fills in; the empty stage is the filing.
-func (d *Definition) fieldsAskedAt(stage string) []string {
+// FieldsAskedAt returns the names of the fields that a stage fills in; the empty stage is the filing.
+func (d *Definition) FieldsAskedAt(stage string) []string {
 	return slicex.FilterMap(d.Form, func(f Field) (string, bool) { return f.Name, f.At == stage })
 }
 
-// isFiledField reports whether name is a field that is filled in when the case is filed.
-func (d *Definition) isFiledField(name string) bool {
+// IsFiledField reports whether name is a field that is filled in when the case is filed.
+func (d *Definition) IsFiledField(name string) bool {
 	f := d.Field(name)
 	return f != nil && f.At == ""
 }
 
-// isCorrectable reports whether some stage can change the fields of the filing.
-func (d *Definition) isCorrectable() bool {
-	return d.hasLine(func(l *Line) bool { return l.Ask != nil && l.Ask.Corrects })
+// IsCorrectable reports whether some stage can change the fields of the filing.
+func (d *Definition) IsCorrectable() bool {
+	return d.HasLine(func(l *Line) bool { return l.Ask != nil && l.Ask.Corrects })
 }

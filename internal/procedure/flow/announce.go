@@ -17,7 +17,7 @@ var (
 	hedgePattern = regexp.MustCompile(`.*([上已现转，]报|提请|报[请送])[^，经]{0,10}(审批|审核|审定|决定|批准).*|` +
 		`[^，]*(如[果有不对未需您你]|若|拟|是否|将|待|尚|须|初[审步核]|部分|的，|[准意过]以?后|未经|[逾过]期|否则|此前|撤[销回]|终止|停[发止]|` +
 		`(^|[^予]|准予)受理|补正|不予(公开|处罚|立案|提供|退)).*|^..已同意$`)
-	denialPattern = regexp.MustCompile(`(不|未|没有|无法|难以)[能获得予被以作]*(批准|同意|通过|核准|准予|安排|考虑|录[取用])|不予|驳回|拒绝|退件|无法办理|不符合.{0,8}条件`)
+	DenialPattern = regexp.MustCompile(`(不|未|没有|无法|难以)[能获得予被以作]*(批准|同意|通过|核准|准予|安排|考虑|录[取用])|不予|驳回|拒绝|退件|无法办理|不符合.{0,8}条件`)
 	grantPattern  = regexp.MustCompile(
 		`(已经?|现|决定|予以?|获得?|被|关于|审[批核]|，|^)(批准|同意|核准)|(批准|同意)[您你该]|准予|获批|` +
 			`(审[批核查]|申请|已经?|^)通过(审|，|$)|(决定|确认|现|予以)(给予|发放|救助|补助|资助|报销|许可)|` +
@@ -25,14 +25,14 @@ var (
 	)
 )
 
-// readDecision finds the first of the texts that announces a decision, and returns MeansConsent or MeansRefusal. It
+// ReadDecision finds the first of the texts that announces a decision, and returns MeansConsent or MeansRefusal. It
 // returns "" if that text announces both, or if no text announces either.
-func readDecision(texts ...string) Meaning {
+func ReadDecision(texts ...string) Meaning {
 	for _, text := range texts {
 		var found []Meaning
 		for _, sentence := range sentencePattern.FindAllString(text, -1) {
 			switch sentence = hedgePattern.ReplaceAllString(sentence, ""); {
-			case denialPattern.MatchString(sentence):
+			case DenialPattern.MatchString(sentence):
 				found = append(found, MeansRefusal)
 			case grantPattern.MatchString(sentence):
 				found = append(found, MeansConsent)
@@ -43,34 +43,4 @@ func readDecision(texts ...string) Meaning {
 		}
 	}
 	return ""
-}
-
-// announcements returns the decision that each step (Line) tells of, by name.
-func (d *Definition) announcements() map[string]Meaning {
-	says := map[string]Meaning{}
-	for _, l := range d.Lines() {
-		switch {
-		case l.hasUndeclaredLetter():
-			says[l.Name] = d.guessAnnouncement(*l)
-		case l.Issue != nil:
-			says[l.Name] = l.Issue.Means
-		case l.Show != nil:
-			says[l.Name] = readDecision(l.Show.Title, l.Show.Text)
-		case l.Enter != nil:
-			says[l.Name] = readDecision(l.Enter.State)
-		case l.Copy != nil:
-			says[l.Name] = readDecision(l.Copy.Why)
-		case l.End != nil:
-			says[l.Name] = readDecision(l.End.Text)
-		}
-	}
-	return says
-}
-
-// warnAboutMisleadingLetter warns of a letter that reads as a decision other than the one that it declares.
-func (c *checker) warnAboutMisleadingLetter(i *Issue) {
-	worded := readDecision(i.Title, i.Text)
-	if i.Means != "" && worded != "" && worded != i.Means {
-		c.addWarning("issue.wording", "文书字面表示%s，但其含义为%s。请核对", letterWords[worded], letterWords[i.Means])
-	}
 }

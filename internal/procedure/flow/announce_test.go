@@ -26,15 +26,15 @@ func TestADecisionIsReadFromItsWords(t *testing.T) {
 		},
 	} {
 		for _, text := range texts {
-			require.Equal(t, want, readDecision(text), text)
+			require.Equal(t, want, ReadDecision(text), text)
 		}
 	}
-	require.Equal(t, MeansRefusal, readDecision("告知书", "不予批准。"), "the text counts if the title says nothing")
+	require.Equal(t, MeansRefusal, ReadDecision("告知书", "不予批准。"), "the text counts if the title says nothing")
 }
 
 func TestAVoidingLetterKeepsPrivateWhatWasPrivate(t *testing.T) {
 	t.Parallel()
-	d := newApplication()
+	d := NewApplication()
 	grant := procedure.IssuedLetter{
 		Line:      "letter",
 		Title:     "批准书",
@@ -63,7 +63,7 @@ func TestAVoidingLetterQuotesOnlyAnOpinionThatItsAddresseeMayRead(t *testing.T) 
 		{want: opinion},
 		{internal: true, want: ending},
 	} {
-		d := newApplication()
+		d := NewApplication()
 		d.Stage("review").Internal, d.Stage("review").Answers[1].Told = c.internal, c.told
 		letter := d.VoidingLetter(procedure.IssuedLetter{Applicant: c.applicant}, *d.Line("rejected"),
 			Values{{Name: "review", Is: "object"}})
@@ -86,9 +86,9 @@ func TestOnlyALetterOfGrantCanBeVoided(t *testing.T) {
 		{title: "施工许可证办理结果告知书", before: "rejected"},
 		{title: "批准通知书", before: "done", unapproved: "先行救助"},
 	} {
-		d := newApplication()
+		d := NewApplication()
 		l := Line{Name: "letter", Issue: &Issue{Title: c.title, Text: c.text}, Unapproved: c.unapproved}
-		d.insert(c.before, l)
+		Insert(d, c.before, l)
 		require.Equal(t, c.want, d.Grants(l), "%+v", c)
 
 		declared := d.WithLettersDeclared()
@@ -98,26 +98,26 @@ func TestOnlyALetterOfGrantCanBeVoided(t *testing.T) {
 			require.Equal(t, means == MeansConsent && c.unapproved == "", d.Grants(l), "%s: %+v", means, c)
 		}
 	}
-	d, l := newApplication(), Line{Name: "letter", Issue: &Issue{Title: "发放通知"}}
-	d.insert("done", Line{Name: "monthly", Every: &Every{Times: 3, Do: []Line{l}}})
+	d, l := NewApplication(), Line{Name: "letter", Issue: &Issue{Title: "发放通知"}}
+	Insert(d, "done", Line{Name: "monthly", Every: &Every{Times: 3, Do: []Line{l}}})
 	require.False(t, d.Grants(l), "the letter of a period stands")
 
-	d = newApplication()
+	d = NewApplication()
 	l = Line{Name: "letter", Issue: &Issue{Title: "批准通知书"}, When: []Test{{Of: "review", Is: []string{"agree"}}}}
-	d.insert("rejected", l)
+	Insert(d, "rejected", l)
 	d.Line("rejected").When = []Test{{Of: "review", Is: []string{"object"}}}
 	require.True(t, d.Grants(l), "the refusal that follows is for other cases")
 }
 
 func TestJointApproversSignUnlessAStageHasChosenTheLetter(t *testing.T) {
 	t.Parallel()
-	district, work := newApproval("district"), newWork("work")
+	district, work := NewApproval("district"), NewWork("work")
 	district.Ask.Who = Who{Role: procedure.Hotline, At: "district"}
 	work.Ask.Answers = append(work.Ask.Answers, Answer{Answer: "stop", Label: "终止调解", Means: MeansDone, Then: "letter"})
-	both := Line{Name: "both", Side: []Lane{{[]Line{newApproval("first")}}, {[]Line{district}}}}
+	both := Line{Name: "both", Side: []Lane{{[]Line{NewApproval("first")}}, {[]Line{district}}}}
 	l := Line{Name: "letter", Issue: &Issue{Title: "告知书", Signed: variableFor(CaseApprover)}}
 	row := Line{Name: "row", Enter: &Entry{Approver: true}}
-	d := newSpending(nil, both, work, l, row)
+	d := NewSpending(nil, both, work, l, row)
 	for answer, want := range map[string]string{"done": "{first.unit}、{district.unit}", "stop": "{work.unit}"} {
 		values := Values{{Name: "first", Is: "agree"}, {Name: "district", Is: "agree"}, {Name: "work", Is: answer}}
 		require.Equal(t, want,
@@ -128,20 +128,20 @@ func TestJointApproversSignUnlessAStageHasChosenTheLetter(t *testing.T) {
 
 func TestTheUnitsOfAnEachSignTogether(t *testing.T) {
 	t.Parallel()
-	local := newApproval("local")
-	second := newApproval("second")
-	adviser := newApproval("adviser")
-	named := newApproval("named")
+	local := NewApproval("local")
+	second := NewApproval("second")
+	adviser := NewApproval("adviser")
+	named := NewApproval("named")
 	local.Ask.Who.At = Unit
 	second.Ask.Who.At = Unit
 	adviser.Ask.Who.At = Unit
 	named.Ask.Who.At = "chosen"
 	adviser.Nonbinding = "供参考"
 	l := Line{Name: "letter", Issue: &Issue{Title: "告知书", Signed: variableFor(CaseApprover)}}
-	d := newSpending(nil, newApproval("first"), Line{
+	d := NewSpending(nil, NewApproval("first"), Line{
 		Name: "all",
-		Each: &Each{Do: []Line{local, second, adviser, named, newApproval("street")}},
-	}, newApproval("last"), l)
+		Each: &Each{Do: []Line{local, second, adviser, named, NewApproval("street")}},
+	}, NewApproval("last"), l)
 	first := Values{{Name: "first", Is: "agree"}}
 
 	// A lane has only the values that a correction leaves it: its unit, its answers and whom they have named.
@@ -179,7 +179,7 @@ func TestTheUnitsOfAnEachSignTogether(t *testing.T) {
 
 func TestTheUnitsOfAnotherLaneDoNotSign(t *testing.T) {
 	t.Parallel()
-	local := newApproval("local")
+	local := NewApproval("local")
 	local.Ask.Who.At = Unit
 	letter := func(name string) Line {
 		return Line{Name: name, Issue: &Issue{Title: "告知书", Signed: variableFor(CaseApprover)}}
@@ -188,7 +188,7 @@ func TestTheUnitsOfAnotherLaneDoNotSign(t *testing.T) {
 		{[]Line{{Name: "all", Each: &Each{Do: []Line{local}}}, letter("behind")}},
 		{[]Line{letter("beside")}},
 	}
-	d := newSpending(nil, newApproval("first"), Line{Name: "both", Side: lanes}, letter("after"))
+	d := NewSpending(nil, NewApproval("first"), Line{Name: "both", Side: lanes}, letter("after"))
 	values := Values{{Name: "first", Is: "agree"}}
 	known := values.With(UnitValue(procedure.Holder{Unit: "0101", UnitName: "甲"}), Value{Name: "local", Is: "agree"})
 	units := &Track{Done: []Done{{Line: "all", Inner: []*Track{{Walk: Walk{At: 1, Known: known}}}}}}

@@ -17,7 +17,7 @@ func (d *Definition) withDefaultBases() *Definition {
 	if len(d.omittedBases()) == 0 {
 		return d
 	}
-	out := d.clone()
+	out := d.Clone()
 	for _, b := range out.omittedBases() {
 		*b = procedure.Basis{Text: "本区设定", Tag: rules.Default}
 	}

@@ -14,9 +14,9 @@ import (
 // "?城管|城市管理" for urban management. Copying the template replaces ("binds") the placeholders by real departments.
 // One that remains is a validation error in every district.
 
-// keywords returns the words of which a department's name must contain one to match the placeholder u, or nil
+// Keywords returns the words of which a department's name must contain one to match the placeholder u, or nil
 // if u is a real unit.
-func (u NamedUnit) keywords() []string {
+func (u NamedUnit) Keywords() []string {
 	words, placeholder := strings.CutPrefix(u.Code, "?")
 	if !placeholder {
 		return nil
@@ -24,10 +24,10 @@ func (u NamedUnit) keywords() []string {
 	return strings.Split(words, "|")
 }
 
-// matchingDepartments returns the departments that a placeholder may mean.
-func (u NamedUnit) matchingDepartments(departments []NamedUnit) []NamedUnit {
+// MatchingDepartments returns the departments that a placeholder may mean.
+func (u NamedUnit) MatchingDepartments(departments []NamedUnit) []NamedUnit {
 	return slices.DeleteFunc(slices.Clone(departments), func(o NamedUnit) bool {
-		return !slices.ContainsFunc(u.keywords(), func(word string) bool {
+		return !slices.ContainsFunc(u.Keywords(), func(word string) bool {
 			return word != "" && strings.Contains(o.Name, word)
 		})
 	})
@@ -36,7 +36,7 @@ func (u NamedUnit) matchingDepartments(departments []NamedUnit) []NamedUnit {
 // BindUnits replaces in d each of a template's placeholder units that matches exactly one of the
 // district's departments.
 func (d *Definition) BindUnits(departments []NamedUnit) {
-	d.replaceUnits(func(u NamedUnit) []NamedUnit { return u.matchingDepartments(departments) })
+	d.replaceUnits(func(u NamedUnit) []NamedUnit { return u.MatchingDepartments(departments) })
 }
 
 // BindForeignUnits replaces each unit of another district by the one department of this district that has the same
@@ -54,7 +54,7 @@ func (d *Definition) BindForeignUnits(district District) {
 
 // replaceUnits replaces each unit that d names and for which candidates returns exactly one.
 func (d *Definition) replaceUnits(candidates func(NamedUnit) []NamedUnit) {
-	for _, w := range d.allWhos() {
+	for _, w := range d.AllWhos() {
 		for i, u := range w.Units { // the copy of a Who shares its units
 			if found := candidates(u); len(found) == 1 {
 				w.Units[i] = found[0]
@@ -65,9 +65,9 @@ func (d *Definition) replaceUnits(candidates func(NamedUnit) []NamedUnit) {
 
 // Placeholders returns the template's placeholder units that have not been replaced by real ones, each once.
 func (d *Definition) Placeholders() (all []NamedUnit) {
-	for _, w := range d.allWhos() {
+	for _, w := range d.AllWhos() {
 		for _, u := range w.Units {
-			if u.keywords() != nil && !slices.Contains(all, u) {
+			if u.Keywords() != nil && !slices.Contains(all, u) {
 				all = append(all, u)
 			}
 		}
@@ -77,7 +77,7 @@ func (d *Definition) Placeholders() (all []NamedUnit) {
 
 // OwnPosts returns the roles of the district-defined posts that the definition names, each once.
 func (d *Definition) OwnPosts() (roles []procedure.Role) {
-	for _, w := range d.allPosts() {
+	for _, w := range d.AllPosts() {
 		if w.Role.Own() && !slices.Contains(roles, w.Role) {
 			roles = append(roles, w.Role)
 		}
@@ -138,26 +138,32 @@ func (d *Definition) ReplacePost(old, with procedure.Role) {
 		}
 	}
 
-	for _, t := range flattenTests(d.allTests()) { // the copy of a test shares its values
+	for _, t := range FlattenTests(d.AllTests()) { // the copy of a test shares its values
 		if i := slices.Index(t.Is, string(old)); t.Of == CaseFiler && i >= 0 {
 			t.Is[i] = string(with)
 		}
 	}
 }
 
-// reportUnboundUnit adds a flaw for a placeholder that is not bound, with advice that depends on how many
-// departments match.
-func (c *checker) reportUnboundUnit(u NamedUnit, departments []NamedUnit) {
-	names := func(u NamedUnit) string { return "「" + u.Name + "」" }
-	switch found := u.matchingDepartments(departments); len(found) {
-	case 0:
-		c.addFlaw("seat.unbound",
-			"模板指定的单位为%s，但本区没有名称含「%s」的部门。请改选本区主管单位；该单位未登记的，请先在「单位」中添加",
-			u.Name, u.keywords()[0])
-	case 1:
-		c.addFlaw("seat.unbound", "模板指定的单位为%s。请改选本区单位，如%s", u.Name, names(found[0]))
-	default:
-		c.addFlaw("seat.unbound", "模板指定的单位为%s，本区的%s名称均与之相近。请从中选择主管单位",
-			u.Name, joinWords(found, names))
-	}
+// District gives the checker access to the units and people of the district in which a definition is to be published.
+type District interface {
+	// Unit finds a unit of the district by its code.
+	Unit(code string) (DistrictUnit, bool)
+	// Departments returns the departments in use.
+	Departments() []NamedUnit
+	// Holders returns the logins of those who hold a post in a unit today.
+	Holders(unit string, role procedure.Role) []string
+	// Holds reports whether somebody holds a post today, in any unit in which the procedure may need it.
+	Holds(login string, role procedure.Role) bool
+	// Votes returns the most and the fewest people that the assignment rule seat would ask today, depending on where a
+	// case is filed.
+	Votes(seat procedure.Seat) (most, least int)
+}
+
+// DistrictUnit is a unit as it is today; for a merged one, its successor.
+type DistrictUnit struct {
+	Code, Name string
+	Level      procedure.Level
+	Disabled   bool
+	Known      []string // the names that the unit with the given code has or had
 }

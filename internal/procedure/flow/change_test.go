@@ -15,28 +15,11 @@ import (
 )
 
 // newBenefit returns an application that is paid after a month. Meanwhile the change «changed» can update its amount.
-func newBenefit() *Definition { return addChange(newApplication()) }
-
-// addChange adds to d an execution, during which the change «changed» can update the amount.
-func addChange(d *Definition) *Definition {
-	month := Line{Name: "month", Wait: &Wait{Title: "等一个月", For: &Period{N: 1, Unit: calendar.Month}, Basis: own}}
-	d.insert("done", Line{Name: "running", Phase: "发放中"}, month, newWork("monthly"))
-	change := newWork("changed")
-	change.Ask.Anytime, change.Ask.Updates = true, []string{"amount"}
-	d.Order = append(d.Order, change, Line{Name: "resumed", Go: Back})
-	return d
-}
-
-// approveChange adds an approval after «changed», and returns it. Its refusal leaves the case running.
-func approveChange(d *Definition) *Stage {
-	d.insert("resumed", newApproval("confirm"))
-	d.Stage("confirm").Answers[1].Then = "resumed"
-	return d.Stage("confirm")
-}
+func newBenefit() *Definition { return AddChange(NewApplication()) }
 
 // withoutChanges returns d without the lines of its changes, and without updates.
 func withoutChanges(d *Definition) *Definition {
-	d.Order = d.Order[:slices.IndexFunc(d.Order, Line.isAnytime)]
+	d.Order = d.Order[:slices.IndexFunc(d.Order, Line.IsAnytime)]
 	for _, l := range d.Lines() {
 		if l.Ask != nil {
 			l.Ask.Updates = nil
@@ -62,7 +45,7 @@ func TestAChangeRunsBesideTheOrder(t *testing.T) {
 			func(d *Definition) { d.Stage("review").Answers[1].Then = "changed" },
 			"change changed",
 		},
-		"there is no execution": {func(d *Definition) { d.remove("running") }, "order.unreachable changed"},
+		"there is no execution": {func(d *Definition) { Remove(d, "running") }, "order.unreachable changed"},
 		"it moves the case": {
 			func(d *Definition) { d.Stage("changed").Updates = []string{"community"} },
 			"change.updates changed",
@@ -77,13 +60,13 @@ func TestAChangeRunsBesideTheOrder(t *testing.T) {
 			},
 			"change.amount changed",
 		},
-		"it is refused after its update": {func(d *Definition) { approveChange(d) }, "change.refused confirm"},
+		"it is refused after its update": {func(d *Definition) { ApproveChange(d) }, "change.refused confirm"},
 		"it is returned, and goes on": {
-			func(d *Definition) { approveChange(d).Answers[1].Means = MeansReturn },
+			func(d *Definition) { ApproveChange(d).Answers[1].Means = MeansReturn },
 			"change.refused confirm",
 		},
 		"its approval updates": {
-			func(d *Definition) { approveChange(d).Updates, d.Stage("changed").Updates = []string{"amount"}, nil },
+			func(d *Definition) { ApproveChange(d).Updates, d.Stage("changed").Updates = []string{"amount"}, nil },
 			"",
 		},
 		"an update before consent": {
@@ -93,7 +76,7 @@ func TestAChangeRunsBesideTheOrder(t *testing.T) {
 	} {
 		d := newBenefit()
 		c.change(d)
-		found := codes(Check(d).Flaws)
+		found := Codes(Check(d).Flaws)
 		if c.flaw == "" {
 			require.Empty(t, found, name)
 		} else {
@@ -128,19 +111,19 @@ func TestAnUpdatedAgeMayOutgrowItsLimit(t *testing.T) {
 		Computed: &Computed{Op: OpAge, Of: []string{"born"}},
 	})
 	d.Stage("monthly").Updates = []string{"age"}
-	d.insert("done", Line{
+	Insert(d, "done", Line{
 		Name: "adult",
-		When: []Test{reaches("age", 18)},
+		When: []Test{Reaches("age", 18)},
 		End:  &End{State: procedure.Completed, Text: "已成年，停发"},
 	})
-	require.Empty(t, codes(Check(d).Flaws))
+	require.Empty(t, Codes(Check(d).Flaws))
 
-	form := mustMarshal(object{"born": calendar.DateOf(friday).AddMonths(-18 * 12).String()})
+	form := MustMarshal(object{"born": calendar.DateOf(Friday).AddMonths(-18 * 12).String()})
 	for stage, level := range map[string]any{"": procedure.Block, "monthly": procedure.Warn} {
-		r, err := intake{district{}, &Published{Definition: d}}.readForm(t.Context(), form,
-			procedure.Filer{Stage: stage}, friday)
+		r, err := FormIntake{Reads: SampleDistrict{}, Published: &Published{Definition: d}}.ReadForm(t.Context(), form,
+			procedure.Filer{Stage: stage}, Friday)
 		require.NoError(t, err)
-		found := slices.DeleteFunc(r.findings, func(f procedure.Finding) bool {
+		found := slices.DeleteFunc(r.Findings, func(f procedure.Finding) bool {
 			return f.Field != "age" || f.Level == procedure.Fine
 		})
 		require.Len(t, found, 1, stage)
@@ -156,13 +139,13 @@ func TestEveryTemplateThatWaitsDuringItsExecutionTakesChanges(t *testing.T) {
 		order := Template(name).Order
 		phase := slices.IndexFunc(order, func(l Line) bool { return l.Phase != "" })
 		waits := func(l *Line) bool { return l.Wait != nil || l.Every != nil }
-		hasTask := func(lane Lane) bool { return findLine(lane.Do, waits) == nil }
+		hasTask := func(lane Lane) bool { return FindLine(lane.Do, waits) == nil }
 		onlyWaits := func(l Line) bool {
 			return waits(&l) || (len(l.Side) > 0 && !slices.ContainsFunc(l.Side, hasTask))
 		}
 		if phase >= 0 && slices.ContainsFunc(order[phase:], onlyWaits) {
 			waiting = append(waiting, name)
-			require.True(t, slices.ContainsFunc(order, Line.isAnytime), name)
+			require.True(t, slices.ContainsFunc(order, Line.IsAnytime), name)
 		}
 	}
 	require.Subset(t, waiting, []string{"allowance", "subsistence"})
@@ -171,18 +154,18 @@ func TestEveryTemplateThatWaitsDuringItsExecutionTakesChanges(t *testing.T) {
 func TestOnlyAnAnswerThatGoesAlongUpdatesFields(t *testing.T) {
 	t.Parallel()
 	d := newBenefit()
-	approveChange(d).Updates = []string{"amount"}
+	ApproveChange(d).Updates = []string{"amount"}
 	s, _ := d.Procedure().Stage("confirm")
 	require.Equal(t, []bool{true, false}, slicex.Map(s.Options, procedure.Option.TakesForm))
 	require.False(t, s.Options[0].NeedsChange, "a consent may leave the amount as it is")
 
-	s, _ = templateOfFormat10("allowance").Expand().Procedure().Stage("rebank")
+	s, _ = TemplateOfFormat10("allowance").Expand().Procedure().Stage("rebank")
 	require.True(t, s.Options[0].NeedsChange)
 }
 
 // addDeath adds the change «died», which withdraws the application or, during the execution, completes the case.
 func addDeath(d *Definition) *Definition {
-	died := newWork("died")
+	died := NewWork("died")
 	died.Ask.Anytime = true
 	died.Ask.Answers = append(died.Ask.Answers, Answer{Answer: "stop", Label: "停发", Means: MeansDone, Then: "done"})
 	d.Format = Format
@@ -197,7 +180,7 @@ func TestBeforeTheExecutionAChangeCanOnlyWithdraw(t *testing.T) {
 		return s.Amends.IsPossible(procedure.Running, []string{"review"})
 	}
 	d := addDeath(newBenefit())
-	require.Empty(t, codes(Check(d).Flaws))
+	require.Empty(t, Codes(Check(d).Flaws))
 	require.True(t, isPossible(d, "died"))
 	require.False(t, isPossible(d, "changed"))
 	died := *d.Line("died")
@@ -205,24 +188,24 @@ func TestBeforeTheExecutionAChangeCanOnlyWithdraw(t *testing.T) {
 	require.True(t, d.IsTooEarly(died, died.Ask.Answers[1], nil))
 	require.False(t, d.IsTooEarly(died, died.Ask.Answers[1], d.ExecutionMark(procedure.Executing)))
 
-	d.Format = meaningsFormat
+	d.Format = MeaningsFormat
 	require.False(t, isPossible(d, "died"), "a version that was published earlier keeps its meaning")
 
-	d = addDeath(newApplication())
-	require.Contains(t, codes(Check(d).Flaws), "order.unreachable died", "it has no execution in which to stop")
+	d = addDeath(NewApplication())
+	require.Contains(t, Codes(Check(d).Flaws), "order.unreachable died", "it has no execution in which to stop")
 	d.Stage("died").Answers = d.Stage("died").Answers[:1]
-	require.Empty(t, codes(Check(d).Flaws))
+	require.Empty(t, Codes(Check(d).Flaws))
 	d.Line("lapsed").End.Text = "{review}"
 	require.NotEmpty(t, Check(d).Flaws, "the review may not have been answered")
 }
 
 func TestTheHeadOfAHouseholdIsOneOfItsMembers(t *testing.T) {
 	t.Parallel()
-	card := func(n int) string { return identity.NewCard(sampleRegion, calendar.DateOf(friday).AddMonths(-600), n) }
+	card := func(n int) string { return identity.NewCard(sampleRegion, calendar.DateOf(Friday).AddMonths(-600), n) }
 	isRefused := func(name string, n int) bool {
 		form := fmt.Sprintf(`"applicant":%q,"card":%q,"household":[{"name":"丁二","relation":"本人","card":%q,"income":0}]`,
 			name, card(n), card(2))
-		return slices.ContainsFunc(readAt(t, "subsistence", "readjust", form).findings, func(f procedure.Finding) bool {
+		return slices.ContainsFunc(ReadAt(t, "subsistence", "readjust", form).Findings, func(f procedure.Finding) bool {
 			return f.Code == CodeUnlisted && f.Level == procedure.Block
 		})
 	}
@@ -235,12 +218,12 @@ func TestTheHeadOfAHouseholdIsOneOfItsMembers(t *testing.T) {
 
 	d := Template("subsistence")
 	d.Stage("readjust").Updates = []string{"card"}
-	require.Contains(t, codes(Check(d).Flaws), "change.updates readjust")
+	require.Contains(t, Codes(Check(d).Flaws), "change.updates readjust")
 }
 
 func TestAChangeKeepsTheMeaningOfItsFormat(t *testing.T) {
 	t.Parallel()
-	for format, recounts := range map[int]bool{meaningsFormat: true, format7: false} {
+	for format, recounts := range map[int]bool{MeaningsFormat: true, format7: false} {
 		withdrawing, counting := addDeath(newBenefit()), newBenefit()
 		count := Field{
 			Name:     "earlier",
@@ -253,7 +236,7 @@ func TestAChangeKeepsTheMeaningOfItsFormat(t *testing.T) {
 		for _, d := range []*Definition{withdrawing, counting} {
 			require.Equal(t, recounts, decodeTemplate(d.Text()).Format < format7)
 		}
-		require.Equal(t, recounts, counting.isComputedAt(count, "changed"))
+		require.Equal(t, recounts, counting.IsComputedAt(count, "changed"))
 	}
 }
 
@@ -311,6 +294,6 @@ func TestAdoptionsAndUpdatesInALaneAreChecked(t *testing.T) {
 	} {
 		d := Template("subsistence")
 		c.change(d)
-		require.Contains(t, strings.Join(codes(Check(d).Flaws), "\n")+" ", c.flaw, name)
+		require.Contains(t, strings.Join(Codes(Check(d).Flaws), "\n")+" ", c.flaw, name)
 	}
 }

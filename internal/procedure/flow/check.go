@@ -17,16 +17,6 @@ import (
 // This file is the entry point for validating a definition before it is published. The checker first looks at each
 // setting. It then explores every path ("way") that a case could take through the steps ("lines").
 
-// Flaw is an error that blocks a definition's publication, or a warning that does not, with its location: a line, a
-// field, a clock, or none.
-type Flaw struct {
-	Code    string `json:"code"`
-	Message string `json:"message"` // the text for a clerk
-	Line    string `json:"line,omitempty"`
-	Field   string `json:"field,omitempty"`
-	Clock   string `json:"clock,omitempty"`
-}
-
 // Proof is the result of Check.
 type Proof struct {
 	Flaws  []Flaw
@@ -43,7 +33,7 @@ func Check(d *Definition) Proof { return checkPaths(d, nil) }
 // both, unless Doubts has to guess what answers mean or which of them pay, or tracking effects makes the search too
 // large.
 func CheckWithDoubts(d *Definition) Proof {
-	if d.DeclaresMeanings() && !d.hasUntickedPayment() {
+	if d.DeclaresMeanings() && !hasUntickedPayment(d) {
 		if proof := checkPaths(d, d); proof.States <= maxStates {
 			return proof
 		}
@@ -70,17 +60,6 @@ func checkPaths(d, source *Definition) Proof {
 	proof.Flaws, proof.Doubts = d.LocateInSource(proof.Flaws), d.LocateInSource(c.warnings)
 	return proof
 }
-
-// How large a definition may be. maxTasks bounds a stage with fields: each of its answers stores the whole form,
-// with a row for each.
-const (
-	maxLines   = 120
-	maxFields  = 60
-	maxChoices = 60
-	maxAnswers = 10
-	maxDepth   = 3
-	maxTasks   = 600
-)
 
 // checker collects the flaws and warnings of a definition.
 type checker struct {
@@ -121,26 +100,23 @@ func (c *checker) locateAtLine(l Line) {
 	if c.lineNames == nil {
 		c.lineNames = map[string]string{}
 	}
-	name := cached(c.lineNames, l.Name, func() string { return c.d.displayName(l.Name) })
+	name := cached(c.lineNames, l.Name, func() string { return c.d.DisplayName(l.Name) })
 	c.at = Flaw{Line: l.Name, Message: name}
 }
 
-var (
-	namePattern   = regexp.MustCompile(`^[a-z][a-z0-9_]{0,29}$`)
-	prefixPattern = regexp.MustCompile(`^[A-Z]{2,4}$`)
-)
+var prefixPattern = regexp.MustCompile(`^[A-Z]{2,4}$`)
 
 // isReservedName reports whether this package, the workflows or JavaScript objects («constructor»)
 // already use the name.
 func isReservedName(name string) bool {
-	return isBuiltInPlace(name) || procedure.IsReservedClock(name) ||
+	return IsBuiltInPlace(name) || procedure.IsReservedClock(name) ||
 		slices.Contains([]string{Onward, Back, OwnClock, Unit, Round, "target", "constructor"}, name)
 }
 
 // checkName adds a flaw for a malformed, reserved or repeated name, and records the name as used.
 func (c *checker) checkName(name string) {
 	switch {
-	case !namePattern.MatchString(name):
+	case !NamePattern.MatchString(name):
 		c.addFlaw("name.invalid", "代码 %.40q 须以小写字母开头，由字母、数字和下划线组成，最多 30 个字符", name)
 	case isReservedName(name):
 		c.addFlaw("name.reserved", "代码 %s 为系统保留，请更换", name)
@@ -185,27 +161,6 @@ func (c *checker) checkRole(r procedure.Role) bool {
 		c.addFlaw("seat.role", "请选择业务办理岗位")
 	}
 	return known
-}
-
-// CheckSize returns why a definition is too large to be published, or "".
-func (d *Definition) CheckSize() string {
-	const kilobyte = 1 << 10
-	for _, limit := range []struct {
-		size, most int
-		unit       string
-	}{
-		{size: len(d.Lines()), most: maxLines, unit: "步"},
-		{size: len(d.Form), most: maxFields, unit: "个字段"},
-		{size: len(d.Clocks), most: 10, unit: "个时限"},
-		{size: len(d.Prepare), most: 10, unit: "项所需材料"},
-		{size: (len(d.Text()) + kilobyte - 1) / kilobyte, most: MaxBytes / kilobyte, unit: "KB"},
-	} {
-		if limit.size > limit.most {
-			return fmt.Sprintf("每个事项最多 %d %s，当前有 %d %s。请删减或拆分为多个事项",
-				limit.most, limit.unit, limit.size, limit.unit)
-		}
-	}
-	return ""
 }
 
 // checkStructure runs every check that does not explore paths: size, texts, posts, form, schedule,
@@ -263,7 +218,7 @@ func (c *checker) checkStructure() {
 
 	c.checkList(d.Order, listContext{tasks: 1})
 	c.at = Flaw{}
-	if !d.hasLine(func(l *Line) bool { return l.Ask != nil }) {
+	if !d.HasLine(func(l *Line) bool { return l.Ask != nil }) {
 		c.addFlaw("order.empty", "请至少设置一个环节")
 	}
 }
@@ -277,7 +232,7 @@ func (c *checker) checkClock(clock Clock) {
 
 	switch from := c.d.Field(clock.From); {
 	case clock.From == "":
-	case !c.isDateField(clock.From) || len(from.Only) > 0 || c.d.inLane(from.At):
+	case !c.isDateField(clock.From) || len(from.Only) > 0 || c.d.InLane(from.At):
 		c.addFlaw("clock.from", "起算日期须为非保密的日期字段，且不得在同时办理或定期办理的环节中填写")
 	case slices.ContainsFunc(clock.Within, func(p Period) bool { return p.Unit == calendar.Hour }):
 		c.addFlaw("clock.from", "按小时计算的时限不得从指定日期起算")
@@ -324,12 +279,12 @@ func (c *checker) checkPeriods(all []Period) {
 func (c *checker) checkPeriod(p Period) { c.checkPeriods([]Period{p}) }
 
 // possibleValues returns the values that a test may compare a field or a line's answer with.
-func (d *Definition) possibleValues(name string) (all []string) {
+func possibleValues(d *Definition, name string) (all []string) {
 	f, l := d.Field(name), d.Line(name)
 	switch {
 	case f != nil && f.Type == procedure.FieldYes:
 		return []string{Yes}
-	case f != nil && f.hasChoices():
+	case f != nil && f.HasChoices():
 		for _, c := range f.Choices {
 			all = append(all, c.Title)
 			if c.Group != "" {
@@ -350,7 +305,7 @@ func (d *Definition) possibleValues(name string) (all []string) {
 // checkPlacedWho adds a flaw unless w is a post that can exist in the filing unit, the district, or the case's
 // streets or communities.
 func (c *checker) checkPlacedWho(w Who) {
-	if !isBuiltInPlace(w.At) {
+	if !IsBuiltInPlace(w.At) {
 		c.addFlaw("seat.nobody", "请选择发起单位、所在社区、所在街道或全区")
 		return
 	}
@@ -366,11 +321,11 @@ func (c *checker) checkWho(w Who, in listContext) {
 		c.addFlaw("seat.leader", "仅按顺序办理的环节可交由发起人的科室负责人或分管领导办理，此处请选择岗位")
 		return
 	}
-	if w.isFiler() {
+	if w.IsFiler() {
 		c.checkFilerAsHolder(in)
 		return
 	}
-	if c.d.findNaming(w.At) != nil {
+	if c.d.FindNaming(w.At) != nil {
 		return
 	}
 
@@ -406,28 +361,28 @@ func (c *checker) checkWho(w Who, in listContext) {
 	}
 
 	if !there {
-		c.addFlaw("seat.nobody", "未找到%s：%s是%s的岗位", c.d.describeWho(w), c.d.postTitle(w.Role), level.Title())
+		c.addFlaw("seat.nobody", "未找到%s：%s是%s的岗位", c.d.DescribeWho(w), c.d.PostTitle(w.Role), level.Title())
 	}
 }
 
 // CheckVacancies returns a flaw for each vacant post that a line or the filing needs. held reports whether a
 // role has a holder.
-func (d *Definition) CheckVacancies(held func(procedure.Role) bool) []Flaw {
+func CheckVacancies(d *Definition, held func(procedure.Role) bool) []Flaw {
 	c, where := &checker{d: d}, cmp.Or(d.Street, &NamedUnit{Name: "本区"}).Name
 	lacksFiler := !slices.ContainsFunc(d.Starts, held) && !slices.ContainsFunc(d.Starts, procedure.Role.IsAllStaff)
 	for _, l := range d.Lines() {
-		who := l.assignee()
-		if who == nil || who.isFiler() {
+		who := l.Assignee()
+		if who == nil || who.IsFiler() {
 			continue
 		}
 		seat := d.Seat(*who)
 		role := seat.Role
 		mayHaveNoUnit := seat.Where == procedure.AtDistrict && !seat.EveryUnit
-		headActs := l.Ask != nil && !mayHaveNoUnit && d.fallsToHead(l.Ask) && slices.ContainsFunc(role.Heads(), held)
+		headActs := l.Ask != nil && !mayHaveNoUnit && d.FallsToHead(l.Ask) && slices.ContainsFunc(role.Heads(), held)
 		if !held(role) && !headActs {
 			c.locateAtLine(*l)
 			c.addVacancy(&c.flaws, "seat.vacant", "%s尚无人担任%s，请先设置任职或更换岗位",
-				where, d.postTitle(role))
+				where, d.PostTitle(role))
 			lacksFiler = lacksFiler && !slices.Contains(d.Starts, role) // one appointment solves both
 		}
 	}

@@ -10,32 +10,9 @@ import (
 // This file checks a definition against the district that will use it. The organisations (units), job roles (posts) and
 // people that it names must exist there.
 
-// District gives the checker access to the units and people of the district in which a definition is to be published.
-type District interface {
-	// Unit finds a unit of the district by its code.
-	Unit(code string) (DistrictUnit, bool)
-	// Departments returns the departments in use.
-	Departments() []NamedUnit
-	// Holders returns the logins of those who hold a post in a unit today.
-	Holders(unit string, role procedure.Role) []string
-	// Holds reports whether somebody holds a post today, in any unit in which the procedure may need it.
-	Holds(login string, role procedure.Role) bool
-	// Votes returns the most and the fewest people that the assignment rule seat would ask today, depending on where a
-	// case is filed.
-	Votes(seat procedure.Seat) (most, least int)
-}
-
-// DistrictUnit is a unit as it is today; for a merged one, its successor.
-type DistrictUnit struct {
-	Code, Name string
-	Level      procedure.Level
-	Disabled   bool
-	Known      []string // the names that the unit with the given code has or had
-}
-
 // CheckIn checks the units, posts and people that a valid definition names against one district.
 // PostTitles must be set.
-func (d *Definition) CheckIn(district District) (flaws, warnings []Flaw) {
+func CheckIn(d *Definition, district District) (flaws, warnings []Flaw) {
 	c := &checker{d: d}
 	if d.Street != nil {
 		u, found := district.Unit(d.Street.Code)
@@ -44,7 +21,7 @@ func (d *Definition) CheckIn(district District) (flaws, warnings []Flaw) {
 		}
 	}
 
-	for _, w := range d.allPosts() {
+	for _, w := range d.AllPosts() {
 		c.at = w.at
 		if w.Role.Own() && d.PostTitles[w.Role] == "" {
 			c.addVacancy(&c.flaws, "seat.unknown",
@@ -53,10 +30,10 @@ func (d *Definition) CheckIn(district District) (flaws, warnings []Flaw) {
 		}
 	}
 
-	for _, w := range d.allWhos() {
+	for _, w := range d.AllWhos() {
 		c.at = w.at
 		c.checkUnitsIn(district, w.Who)
-		c.checkLeadersIn(district, d.postOf(w.Who))
+		c.checkLeadersIn(district, d.PostOf(w.Who))
 	}
 
 	for _, l := range d.Lines() {
@@ -72,12 +49,12 @@ func (d *Definition) CheckIn(district District) (flaws, warnings []Flaw) {
 // checkUnitsIn checks that the units which w names exist in the district under those names, are enabled and have the
 // post or person. A merged unit only gets a warning.
 func (c *checker) checkUnitsIn(district District, w Who) {
-	post := c.d.postTitle(w.Role)
+	post := c.d.PostTitle(w.Role)
 	for _, named := range w.Units {
 		u, found := district.Unit(named.Code)
 		name, holders := cmp.Or(named.Name, named.Code), district.Holders(u.Code, w.Role)
 		switch {
-		case named.keywords() != nil:
+		case named.Keywords() != nil:
 			c.reportUnboundUnit(named, district.Departments())
 		case !found:
 			c.addFlaw("seat.unknown", "本区未找到单位「%s」（代码 %.32s）。文件来自其他区的，请重新选择本区单位",
@@ -105,7 +82,7 @@ func (c *checker) checkLeadersIn(district District, w Who) {
 	for _, l := range w.Leaders {
 		if !district.Holds(l.Person.Login, w.Role) {
 			c.addVacancy(&c.flaws, "seat.unknown", "%s（%.64s）当前未担任%s，请重新选择人员",
-				l.Person.Name, l.Person.Login, c.d.postTitle(w.Role))
+				l.Person.Name, l.Person.Login, c.d.PostTitle(w.Role))
 		}
 	}
 }
@@ -120,9 +97,71 @@ func (c *checker) checkQuorumIn(district District, s *Stage) {
 	switch most, least := district.Votes(seat); {
 	case s.Quorum.Count > int64(most):
 		c.addFlaw("sign.quorum", "%s当前最多 %d 票，无法达到 %d 票同意。请先设置任职或减少票数",
-			c.d.describeWho(s.Who), most, s.Quorum.Count)
+			c.d.DescribeWho(s.Who), most, s.Quorum.Count)
 	case s.Quorum.Count > int64(least):
 		c.addWarning("seat.few", "部分单位仅有 %d 位%s，不足 %d 票。这些单位的办件到达本环节后，须待人员补齐方可办理",
-			least, c.d.postTitle(seat.Role), s.Quorum.Count)
+			least, c.d.PostTitle(seat.Role), s.Quorum.Count)
+	}
+}
+
+// reportUnboundUnit adds a flaw for a placeholder that is not bound, with advice that depends on how many
+// departments match.
+func (c *checker) reportUnboundUnit(u NamedUnit, departments []NamedUnit) {
+	names := func(u NamedUnit) string { return "「" + u.Name + "」" }
+	switch found := u.MatchingDepartments(departments); len(found) {
+	case 0:
+		c.addFlaw("seat.unbound",
+			"模板指定的单位为%s，但本区没有名称含「%s」的部门。请改选本区主管单位；该单位未登记的，请先在「单位」中添加",
+			u.Name, u.Keywords()[0])
+	case 1:
+		c.addFlaw("seat.unbound", "模板指定的单位为%s。请改选本区单位，如%s", u.Name, names(found[0]))
+	default:
+		c.addFlaw("seat.unbound", "模板指定的单位为%s，本区的%s名称均与之相近。请从中选择主管单位",
+			u.Name, joinWords(found, names))
+	}
+}
+
+// maxOfficeName is the length of the longest office that an appointment can name.
+const maxOfficeName = 80
+
+// checkOffice checks a Who whose role is an office, apart from its level.
+func (c *checker) checkOffice(w Who) {
+	name := w.Role.Title()
+	c.checkLength(name, "科室名称", maxOfficeName)
+	switch usual := procedure.OfficeRole(w.Role.Level(), name); {
+	case usual != w.Role:
+		c.addFlaw("seat.office", "科室名称「%s」请改为「%s」", name, usual.Title())
+	case w.Everyone || w.Person != nil || len(w.Leaders) > 0:
+		c.addFlaw("seat.office", "交由%s的环节，科室人员均可办理，不得再指定人员、分工或设为每人分别办理", name)
+	case procedure.Where(w.At) == procedure.AtDistrict && len(w.Units) == 0:
+		c.addFlaw("seat.office", "请指定%s所属的单位", name)
+	}
+}
+
+// mayHaveFiler reports whether role is that of an office in which the filer of a case can work.
+func mayHaveFiler(d *Definition, role procedure.Role) bool {
+	return role.IsOffice() &&
+		slices.ContainsFunc(d.Starts, func(r procedure.Role) bool { return r.Level() == role.Level() })
+}
+
+// warnAboutEmptyOffices warns once of each office that has nobody in some of the units where it is looked up.
+func (c *checker) warnAboutEmptyOffices(staff Staffing) {
+	seen := map[procedure.Seat]bool{}
+	for _, w := range c.d.AllWhos() {
+		seat := c.d.Seat(w.Who)
+		if !seat.Role.IsOffice() || seen[seat] {
+			continue
+		}
+		seen[seat] = true
+		c.at = w.at
+		office, level := seat.Role.Title(), seat.Role.Level()
+		head := procedure.HeadAt(level).Title()
+		switch all, empty := staff(seat); {
+		case empty == all:
+			c.addWarning("seat.office", "%s暂无人员，改由%s办理。请核对人员表中的科室名称", office, head)
+		case empty > 0:
+			c.addWarning("seat.office", "%d 个%s中有 %d 个无%s人员，其办件由%s办理",
+				all, level.Title(), empty, office, head)
+		}
 	}
 }

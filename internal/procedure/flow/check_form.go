@@ -15,7 +15,7 @@ func (c *checker) checkForm() {
 	if !slices.ContainsFunc(d.Form, func(f Field) bool { return f.At == "" }) {
 		c.addFlaw("form.empty", "须至少设置一个发起时填写的字段")
 	}
-	for _, name := range variablesIn(d.Title) {
+	for _, name := range VariablesIn(d.Title) {
 		if name != CaseFiler && (!c.isAlwaysFiled(name) || len(d.Field(name).Only) > 0) {
 			c.addFlaw("text.unknown", "办件标题仅可引用发起时必填的非保密字段")
 		}
@@ -72,7 +72,7 @@ func (c *checker) isAlwaysFiled(name string) bool {
 func (c *checker) isEarlierField(name string, than Field, types ...procedure.FieldType) bool {
 	at := func(name string) int { return slices.IndexFunc(c.d.Form, func(f Field) bool { return f.Name == name }) }
 	f := c.d.Field(name)
-	return f != nil && at(name) < at(than.Name) && slices.Contains(types, f.Type) && !c.d.isLater(f.At, than.At)
+	return f != nil && at(name) < at(than.Name) && slices.Contains(types, f.Type) && !c.d.IsLater(f.At, than.At)
 }
 
 // checkField checks a field's name, texts, type, limits, choices, stage and the conditions under which it is asked for.
@@ -102,17 +102,17 @@ func (c *checker) checkField(f Field) {
 func (c *checker) checkFieldType(f Field) {
 	units := f.Type == procedure.FieldUnit || f.Type == procedure.FieldUnits
 	switch {
-	case typeWords[f.Type] == "":
+	case TypeWords[f.Type] == "":
 		c.addFlaw("form.type", "请选择字段类型")
-	case f.Most < 0 || f.Most > f.maxLimit():
-		c.addFlaw("form.most", "该类型字段的上限最大为 %s", f.formatNumber(f.maxLimit()))
+	case f.Most < 0 || f.Most > maxLimit(f):
+		c.addFlaw("form.most", "该类型字段的上限最大为 %s", f.FormatNumber(maxLimit(f)))
 	case units != slices.Contains([]procedure.Level{
 		procedure.Department, procedure.Street, procedure.Community,
 	}, f.Level):
 		c.addFlaw("form.type", "单位字段须指定层级（部门、街道或社区），其他字段不得指定")
-	case f.hasChoices() != (len(f.Choices) > 0) || len(f.Choices) > maxChoices:
-		c.addFlaw("form.choices", "单选和多选字段须有 1 至 %d 个选项，其他字段不得设置选项", maxChoices)
-	case c.d.isResidentField(f) && units && f.Name != c.d.Concerned:
+	case f.HasChoices() != (len(f.Choices) > 0) || len(f.Choices) > MaxChoices:
+		c.addFlaw("form.choices", "单选和多选字段须有 1 至 %d 个选项，其他字段不得设置选项", MaxChoices)
+	case c.d.IsResidentField(f) && units && f.Name != c.d.Concerned:
 		c.addFlaw("form.type",
 			"居民仅可填写「涉及的社区」一个单位字段，且须为必填。其他单位字段请删除，或改在办理环节填写")
 	}
@@ -162,10 +162,10 @@ func (c *checker) checkFieldConditions(f Field) {
 // who may not read it.
 func (c *checker) checkPrivacy(f Field) {
 	if len(f.Only) == 0 {
-		if f.Type == procedure.FieldPhone && c.d.isResidentField(f) {
+		if f.Type == procedure.FieldPhone && c.d.IsResidentField(f) {
 			c.addFlaw("form.private", "居民的电话须保密，请选择可查看的环节")
 		}
-		if f.isIdentifying() {
+		if isIdentifying(f) {
 			c.addFlaw("form.private", "身份证号码、银行账号，以及含有这两项或电话的表格须保密，请选择可查看的环节")
 		}
 		if f.Shared != "" {
@@ -185,27 +185,40 @@ func (c *checker) checkPrivacy(f Field) {
 	for _, l := range c.d.Lines() {
 		taken := l.Open != nil && slices.Contains(slices.Collect(maps.Values(l.Open.Take)), f.Name)
 		switch {
-		case l.Enter != nil && slices.Contains(l.neededNames(), f.Name):
+		case l.Enter != nil && slices.Contains(l.NeededNames(), f.Name):
 			c.addFlaw("form.private", "保密字段不得用作台账的记录名称。请另选名称字段，并将本字段列入「其他字段」")
-		case slices.Contains(namesIn(c.d.testsOf(*l)...), f.Name):
+		case slices.Contains(NamesIn(c.d.TestsOf(*l)...), f.Name):
 			c.addFlaw("form.private",
 				"本字段为保密字段，%s不得引用。如需据此分流，请添加按本字段分档计算的数字字段，并以其作为条件",
-				c.d.displayName(l.Name))
-		case taken || slices.Contains(c.d.namesRead(*l), f.Name):
-			c.addFlaw("form.private", "本字段为保密字段，%s不得引用", c.d.displayName(l.Name))
-		case c.d.submitsForm(*l) && (!c.d.inLane(l.Name) || len(l.Ask.Updates) > 0) && !slices.Contains(f.Only, l.Name):
+				c.d.DisplayName(l.Name))
+		case taken || slices.Contains(c.d.NamesRead(*l), f.Name):
+			c.addFlaw("form.private", "本字段为保密字段，%s不得引用", c.d.DisplayName(l.Name))
+		case c.d.SubmitsForm(*l) && (!c.d.InLane(l.Name) || len(l.Ask.Updates) > 0) && !slices.Contains(f.Only, l.Name):
 			c.addFlaw("form.private", "%s需填表，可查看包括本字段在内的整张表单。请将该环节加入「查看范围」%s",
-				c.d.displayName(l.Name), textIf(l.connectionName() != "", "，加入后仅向跟进岗位开放，外部系统仍无法查看"))
+				c.d.DisplayName(l.Name), textIf(l.ConnectionName() != "", "，加入后仅向跟进岗位开放，外部系统仍无法查看"))
 		}
 	}
 }
 
-// submitsForm reports whether a line is a stage whose answer includes the form.
-func (d *Definition) submitsForm(l Line) bool {
-	return l.Ask != nil &&
-		(l.Ask.Corrects || len(l.Ask.Updates) > 0 ||
-			slices.ContainsFunc(d.Form, func(f Field) bool { return f.At == l.Name }))
+// checkAdoptions checks that a stage adopts only fields that it updates, each from a like field of an earlier stage.
+func (c *checker) checkAdoptions(l Line) {
+	d := c.d
+	for _, name := range slices.Sorted(maps.Keys(l.Ask.Adopts)) {
+		f, reported := d.Field(name), d.Field(l.Ask.Adopts[name])
+		switch {
+		case f == nil || !slices.Contains(l.Ask.Updates, name):
+			c.addFlaw("change.adopts", "仅本环节更新的字段可采用报告的内容")
+		case reported == nil || reported.At == "" || !d.IsLater(l.Name, reported.At) || d.InLane(reported.At):
+			c.addFlaw("change.adopts", "「%s」仅可采用此前环节填写的字段，分支内填写的字段除外", f.Title)
+		case !canAdopt(*f, *reported):
+			c.addFlaw("change.adopts", "「%s」仅可采用类型相同的文字、电话或银行账号字段，且两者须同为保密或同为不保密", f.Title)
+		}
+	}
 }
 
-// isResidentField reports whether residents may fill in f: it is a field of the filing in a public procedure.
-func (d *Definition) isResidentField(f Field) bool { return d.Public && f.At == "" }
+// canAdopt reports whether f can take the value of another field. No condition compares fields of these types, so the
+// paths of a case do not depend on the value.
+func canAdopt(f Field, reported Field) bool {
+	types := []procedure.FieldType{procedure.FieldText, procedure.FieldPhone, procedure.FieldAccount}
+	return slices.Contains(types, f.Type) && f.Type == reported.Type && (len(f.Only) > 0) == (len(reported.Only) > 0)
+}

@@ -13,24 +13,24 @@ import (
 
 // fieldsRead returns the names whose values l uses in any way, including the fields on which l's own fields
 // depend. Some may be "".
-func (d *Definition) fieldsRead(l Line) []string {
-	names := d.namesRead(l)
+func fieldsRead(d *Definition, l Line) []string {
+	names := d.NamesRead(l)
 	switch {
 	case l.Enter != nil:
 		names = append(append(names, l.Enter.Fields...), l.Enter.KeyField)
 	case l.Call != nil:
-		names = append(names, l.Call.sentFields()...)
+		names = append(names, l.Call.SentFields()...)
 	case l.Open != nil:
 		names = append(names, slices.Sorted(maps.Values(l.Open.Take))...)
 	}
-	return append(names, d.formDependencies(l.Name)...)
+	return append(names, formDependencies(d, l.Name)...)
 }
 
 // formDependencies returns the fields on which the fields of a stage depend; the empty stage is the filing.
-func (d *Definition) formDependencies(stage string) (names []string) {
-	for _, name := range d.fieldsAskedAt(stage) {
+func formDependencies(d *Definition, stage string) (names []string) {
+	for _, name := range d.FieldsAskedAt(stage) {
 		f := d.Field(name)
-		names = slices.Concat(names, []string{f.Within}, namesIn(f.When...), f.sources())
+		names = slices.Concat(names, []string{f.Within}, NamesIn(f.When...), f.Sources())
 	}
 	return names
 }
@@ -51,29 +51,29 @@ func (c *checker) checkLaneFields(l Line, in listContext) {
 // checkFieldsReadInLane checks that each field that a line reads has one value there, which the line may know.
 func (c *checker) checkFieldsReadInLane(l Line) {
 	d := c.d
-	whole := d.fieldsNeededWhole(l)
-	for _, name := range d.fieldsRead(l) {
+	whole := fieldsNeededWhole(d, l)
+	for _, name := range fieldsRead(d, l) {
 		switch f := d.Field(name); {
 		case f == nil:
-		case d.areParallel(l.Name, f.At):
+		case d.AreParallel(l.Name, f.At):
 			c.addFlaw("side.shared", "本步骤与%s同时办理，无法引用对方填写的「%s」。请将本步骤移至各分支结束之后",
-				d.displayName(f.At), f.Title)
-		case len(f.Only) > 0 && d.isCorrectable() && slices.Contains(d.laneSourceFields(l.Name), name):
+				d.DisplayName(f.At), f.Title)
+		case len(f.Only) > 0 && d.IsCorrectable() && slices.Contains(d.LaneSourceFields(l.Name), name):
 			c.addFlaw("side.shared", "「%s」为保密字段且可能在补正时变更，不得在本环节用于计算。请改为发起时计算",
 				f.Title)
-		case d.inLane(l.Name) && len(f.Only) > 0 && f.At != l.Name && !slices.Contains(f.Only, l.Name) &&
-			d.controlsStageFields(l.Name, name):
+		case d.InLane(l.Name) && len(f.Only) > 0 && f.At != l.Name && !slices.Contains(f.Only, l.Name) &&
+			controlsStageFields(d, l.Name, name):
 			c.addFlaw("form.private", "本环节部分字段的填写条件引用了保密字段「%s」。请将本环节加入该字段的「查看范围」",
 				f.Title)
-		case !d.isPerSet(*f):
+		case !d.IsPerSet(*f):
 		case l.Enter != nil && len(f.Only) > 0 && slices.Contains(l.Enter.Fields, name):
-			c.addFlaw("form.private", "「%s」为保密字段，且是%s，不得记入台账", f.Title, d.describeSets(f.At))
+			c.addFlaw("form.private", "「%s」为保密字段，且是%s，不得记入台账", f.Title, d.DescribeSets(f.At))
 		case l.Open != nil && slices.Contains(whole, name):
-			c.addFlaw("side.sets", "「%s」是%s，无法带入其他事项", f.Title, d.describeSets(f.At))
-		case !d.isTotal(*f, l.Name):
-		case !f.isNumeric():
+			c.addFlaw("side.sets", "「%s」是%s，无法带入其他事项", f.Title, d.DescribeSets(f.At))
+		case !d.IsTotal(*f, l.Name):
+		case !f.IsNumeric():
 			c.addFlaw("side.sets", "「%s」是%s，此处无法确定引用哪一份。请将本步骤移入相应分支；分支外仅可引用数字和金额的合计",
-				f.Title, d.describeSets(f.At))
+				f.Title, d.DescribeSets(f.At))
 		case slices.Contains(whole, name):
 			c.addFlaw("side.sets", "「%s」在此处为合计值，不得用于计算比例、计算其他字段或作为其他字段的上限",
 				f.Title)
@@ -83,14 +83,14 @@ func (c *checker) checkFieldsReadInLane(l Line) {
 
 // fieldsNeededWhole returns the fields whose own value the line l needs, so that a total over units or
 // periods cannot replace it.
-func (d *Definition) fieldsNeededWhole(l Line) []string {
+func fieldsNeededWhole(d *Definition, l Line) []string {
 	var whole []string
-	for _, t := range flattenTests(d.testsOf(l)) {
+	for _, t := range FlattenTests(d.TestsOf(l)) {
 		if t.Share != nil {
-			whole = append(whole, namesIn(t)...)
+			whole = append(whole, NamesIn(t)...)
 		}
 	}
-	whole = append(whole, d.formDependencies(l.Name)...)
+	whole = append(whole, formDependencies(d, l.Name)...)
 	if l.Open != nil {
 		whole = append(whole, slices.Sorted(maps.Values(l.Open.Take))...)
 	}
@@ -101,35 +101,35 @@ func (d *Definition) fieldsNeededWhole(l Line) []string {
 // fields can stay confidential.
 func (c *checker) checkFieldsAskedInLane(l Line, in listContext) {
 	d := c.d
-	asks := d.fieldsAskedAt(l.Name)
-	isSharedPerSet := func(name string) bool { return d.Field(name).Shared != "" && d.isPerSet(*d.Field(name)) }
+	asks := d.FieldsAskedAt(l.Name)
+	isSharedPerSet := func(name string) bool { return d.Field(name).Shared != "" && d.IsPerSet(*d.Field(name)) }
 	isConfidentialFile := func(name string) bool {
 		return d.Field(name).Type == procedure.FieldFile && len(d.Field(name).Only) > 0
 	}
 
 	switch {
-	case d.submitsForm(l) && l.Ask.Sign != procedure.Single && l.Ask.Sign != procedure.Any:
+	case d.SubmitsForm(l) && l.Ask.Sign != procedure.Single && l.Ask.Sign != procedure.Any:
 		c.addFlaw("side.shared", "多方办理的环节不得填表。如需分别填写，请改用同时办理或分单位办理")
-	case l.Ask.Corrects && (in.parallel || (len(asks) > 0 && d.inLane(l.Name))):
+	case l.Ask.Corrects && (in.parallel || (len(asks) > 0 && d.InLane(l.Name))):
 		c.addFlaw("side.shared", "补正环节不得与其他环节同时办理，也不得设为「每期分别填写」")
 	case slices.ContainsFunc(asks, isSharedPerSet):
-		c.addFlaw("form.private", "%s的保密字段不得设为经同意后解除保密", d.describeSets(l.Name))
+		c.addFlaw("form.private", "%s的保密字段不得设为经同意后解除保密", d.DescribeSets(l.Name))
 	case d.Scope(l.Name).Units != "" && slices.ContainsFunc(asks, isConfidentialFile):
 		c.addFlaw("form.private", "各单位上传的材料对其他单位可见，不得设为保密")
 	}
 }
 
 // controlsStageFields reports whether a field decides which fields a stage asks for.
-func (d *Definition) controlsStageFields(stage, field string) bool {
-	return slices.ContainsFunc(d.fieldsAskedAt(stage), func(name string) bool {
-		return slices.Contains(namesIn(d.Field(name).When...), field)
+func controlsStageFields(d *Definition, stage, field string) bool {
+	return slices.ContainsFunc(d.FieldsAskedAt(stage), func(name string) bool {
+		return slices.Contains(NamesIn(d.Field(name).When...), field)
 	})
 }
 
 // The explorer keeps the fields of lanes in the form of a state, and totals among its known values.
 
 // without returns vs without the values whose names occur in names.
-func (vs Values) without(names Values) Values {
+func without(vs Values, names Values) Values {
 	if len(names) == 0 {
 		return vs
 	}
@@ -138,7 +138,7 @@ func (vs Values) without(names Values) Values {
 
 // withoutFields returns a state in which some fields have neither a value nor a total.
 func (s state) withoutFields(fields Values) state {
-	s.form, s.Known = s.form.without(fields), s.Known.without(fields)
+	s.form, s.Known = without(s.form, fields), without(s.Known, fields)
 	return s
 }
 
@@ -165,7 +165,7 @@ func (e *explorer) joinLanes(l Line, before state, inner trail) (all []trail, re
 	}
 
 	all, results = []trail{inner}, []Result{r}
-	for _, f := range e.d.totalledFields(l) {
+	for _, f := range e.d.TotalledFields(l) {
 		if !e.isRelevant(f.Name) {
 			continue
 		}
@@ -175,11 +175,11 @@ func (e *explorer) joinLanes(l Line, before state, inner trail) (all []trail, re
 		for i, t := range all {
 			for _, n := range e.sampleTotals(f, l, last >= 0 || before.Known.Get(f.Name).Is != "") {
 				t, r := t, results[i]
-				r.Learnt = r.Learnt.With(f.valueOfNumber(n))
+				r.Learnt = r.Learnt.With(f.ValueOfNumber(n))
 				t.steps = slices.Clone(t.steps)
 				if last >= 0 {
 					t.steps[last].Totals = t.steps[last].Totals.With(Value{
-						Name: totalName(l, f),
+						Name: TotalName(l, f),
 						Is:   strconv.FormatInt(n, 10),
 					})
 				}
@@ -206,21 +206,21 @@ func (e *explorer) sampleTotals(f Field, l Line, entered bool) []int64 {
 		return []int64{0}
 	}
 
-	most := f.limit()
-	for _, frame := range e.d.enclosingLists(f.At) {
+	most := f.Limit()
+	for _, frame := range e.d.EnclosingLists(f.At) {
 		switch {
 		case frame.line.Each != nil:
-			most *= e.d.Field(frame.line.Each.Of).limit()
-		case e.d.hasSets(*frame.line):
+			most *= e.d.Field(frame.line.Each.Of).Limit()
+		case e.d.HasSets(*frame.line):
 			most *= int64(frame.line.Every.Times)
 		}
 	}
 
 	var figures []int64
-	inside := flattenLines([]Line{l})[1:]
+	inside := FlattenLines([]Line{l})[1:]
 	for _, o := range e.d.Lines() {
-		for _, t := range flattenTests(e.d.testsOf(*o)) {
-			if n, ok := t.threshold(); ok && t.Of == f.Name && n > 0 && n <= most && !slices.Contains(inside, o) {
+		for _, t := range FlattenTests(e.d.TestsOf(*o)) {
+			if n, ok := t.Threshold(); ok && t.Of == f.Name && n > 0 && n <= most && !slices.Contains(inside, o) {
 				figures = append(figures, n)
 			}
 		}

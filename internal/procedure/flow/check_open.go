@@ -1,85 +1,21 @@
 package flow
 
 import (
-	"cmp"
-	"encoding/json"
 	"maps"
-	"math"
 	"slices"
-	"unicode/utf8"
 
-	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
-	"gongzhi/internal/slicex"
 )
 
 // An `open` step files another case (the child) and passes values into its form. This file checks those values against
 // the form of the child's procedure.
 
-// childField is a field of a linked case's form, as its JSON Schema and its layout describe it.
-type childField struct {
-	Places              int
-	Title, Type, Format string
-	OneOf               []childChoice
-	Enum                []any
-	Items               *struct{ Type string }
-	MaxLength, MaxItems *int64
-	Minimum, Maximum    *int64
-
-	widget string
-}
-
-type childChoice struct {
-	Const any
-	Title string
-}
-
-// childFields returns the fields of a procedure's filing, by name.
-func childFields(p procedure.Procedure) map[string]childField {
-	var schema struct{ Properties map[string]childField }
-	var ui struct{ Widgets map[string]string }
-
-	// what cannot be read has no fields and no hints
-	_, _ = json.Unmarshal(p.Schema, &schema), json.Unmarshal(p.UI, &ui)
-	for name, f := range schema.Properties {
-		f.widget = ui.Widgets[name]
-		for _, value := range f.Enum {
-			f.OneOf = append(f.OneOf, childChoice{Const: value})
-		}
-		schema.Properties[name] = f
-		asksIt := func(s procedure.Stage) bool { return slices.Contains(s.Asks, name) }
-		if slices.ContainsFunc(p.Stages, asksIt) || p.IsOutdated(name) {
-			delete(schema.Properties, name)
-		}
-	}
-
-	return schema.Properties
-}
-
-// findChoice returns the choice with this code or else this title, or nil.
-func (f childField) findChoice(value any) *childChoice {
-	return cmp.Or(findFirst(f.OneOf, func(c childChoice) bool { return c.Const == value }),
-		findFirst(f.OneOf, func(c childChoice) bool { return c.Title == value || c.hadTitle(value) }))
-}
-
-// ToChildValue converts a parent's value for a field of the child procedure p: the title of a choice becomes its code.
-func ToChildValue(p procedure.Procedure, field string, value json.RawMessage) json.RawMessage {
-	var title string
-	if json.Unmarshal(value, &title) != nil || title == "" {
-		return value
-	}
-	if c := childFields(p)[field].findChoice(title); c != nil {
-		value, _ = json.Marshal(c.Const) // it was read from JSON
-	}
-	return value
-}
-
 // CheckOpen validates a line that opens a case of the procedure child. Flaws would prevent some form from ever being
 // filed; warnings concern values that only some applicants will enter.
-func (d *Definition) CheckOpen(l Line, child procedure.Procedure) (flaws, warnings []Flaw) {
+func CheckOpen(d *Definition, l Line, child procedure.Procedure) (flaws, warnings []Flaw) {
 	c := &checker{d: d}
 	o := l.Open
-	fields := childFields(child)
+	fields := ChildFields(child)
 	c.locateAtLine(l)
 	if r := findFirst(d.Openers(*o), func(r procedure.Role) bool { return !child.CanBeOpenedFor(r) }); r != nil {
 		c.addFlaw("order.open", "%s无权发起「%s」", r.Title(), child.Name)
@@ -99,7 +35,7 @@ func (d *Definition) CheckOpen(l Line, child procedure.Procedure) (flaws, warnin
 	}
 
 	for _, name := range slices.Concat(
-		slices.Sorted(maps.Keys(o.Take)), slices.Sorted(maps.Keys(o.Set)), o.writtenFields(),
+		slices.Sorted(maps.Keys(o.Take)), slices.Sorted(maps.Keys(o.Set)), o.WrittenFields(),
 	) {
 		theirs, known := fields[name]
 		switch {
@@ -117,9 +53,9 @@ func (d *Definition) CheckOpen(l Line, child procedure.Procedure) (flaws, warnin
 			c.addFlaw("order.open", "子办件的「%s」不得同时设置来源字段和固定值", theirs.Title)
 		default:
 			c.checkCopiedField(*d.Field(o.Take[name]), theirs, o.Who != nil)
-			if o.Who == nil && slices.Contains(required, name) && d.canBeEmptyAt(l.Name, o.Take[name]) {
+			if o.Who == nil && slices.Contains(required, name) && canBeEmptyAt(d, l.Name, o.Take[name]) {
 				c.addFlaw("order.open", "子办件的「%s」为必填，但到达本步骤时%s可能未填写",
-					theirs.Title, d.displayName(o.Take[name]))
+					theirs.Title, d.DisplayName(o.Take[name]))
 			}
 		}
 	}
@@ -130,14 +66,14 @@ func (d *Definition) CheckOpen(l Line, child procedure.Procedure) (flaws, warnin
 // checkCopiedField adds a flaw if the child's field, theirs, differs in type or choices from the parent's field, ours.
 // It warns if theirs has a lower limit, except for a text if byPost is true: an official then files the child case, and
 // can shorten the text.
-func (c *checker) checkCopiedField(ours Field, theirs childField, byPost bool) {
-	plain := theirs.Type == "string" && theirs.Format == "" && !theirs.isUnit() && theirs.widget != "date"
+func (c *checker) checkCopiedField(ours Field, theirs ChildField, byPost bool) {
+	plain := theirs.Type == "string" && theirs.Format == "" && !theirs.IsUnit() && theirs.widget != "date"
 	fits, limit := false, theirs.MaxLength
 	switch ours.Type {
 	case procedure.FieldChoice:
 		fits = plain
 		for _, choice := range ours.Choices {
-			if plain && !theirs.accepts(choice.Title) {
+			if plain && !theirs.Accepts(choice.Title) {
 				c.addFlaw("order.open", "子办件的「%s」无「%s」选项，请统一双方选项或改填固定值",
 					theirs.Title, choice.Title)
 			}
@@ -150,78 +86,40 @@ func (c *checker) checkCopiedField(ours Field, theirs childField, byPost bool) {
 		fits = theirs.Type == "integer" && (ours.Type == procedure.FieldMoney) == (theirs.widget == "money")
 		limit = theirs.Maximum
 		if fits && ours.Places != theirs.Places {
-			c.addFlaw("order.open", "子办件的「%s」无法取自%s：小数位数须一致", theirs.Title, c.d.displayName(ours.Name))
+			c.addFlaw("order.open", "子办件的「%s」无法取自%s：小数位数须一致", theirs.Title, c.d.DisplayName(ours.Name))
 		}
 	case procedure.FieldDate:
 		fits = theirs.Format == "date" || theirs.widget == "date"
 	case procedure.FieldYes:
 		fits = theirs.Type == "boolean"
 	case procedure.FieldUnit:
-		fits = theirs.Type == "string" && theirs.selectsUnitsAt(ours.Level)
+		fits = theirs.Type == "string" && theirs.SelectsUnitsAt(ours.Level)
 	case procedure.FieldUnits:
-		fits = theirs.Items != nil && theirs.Items.Type == "string" && theirs.selectsUnitsAt(ours.Level)
+		fits = theirs.Items != nil && theirs.Items.Type == "string" && theirs.SelectsUnitsAt(ours.Level)
 		limit = theirs.MaxItems
 	}
 
 	switch {
 	case !fits:
 		c.addFlaw("order.open", "子办件的「%s」无法取自%s：类型不同。请更换字段或改填固定值",
-			theirs.Title, c.d.displayName(ours.Name))
-	case limit != nil && ours.limit() > *limit && !(byPost && plain):
+			theirs.Title, c.d.DisplayName(ours.Name))
+	case limit != nil && ours.Limit() > *limit && !(byPost && plain):
 		c.addWarning("open.limit", "%s的上限高于子办件中「%s」的上限，超出时将无法发起。请统一两者的上限",
-			c.d.displayName(ours.Name), theirs.Title)
+			c.d.DisplayName(ours.Name), theirs.Title)
 	}
 }
-
-// unitWidgets are the levels of the units that the widgets of a layout choose.
-var unitWidgets = map[string]procedure.Level{
-	"unit:department": procedure.Department, "unit:street": procedure.Street, "unit:community": procedure.Community,
-	"units:department": procedure.Department, "units:street": procedure.Street, "units:community": procedure.Community,
-}
-
-func (f childField) isUnit() bool { return unitWidgets[f.widget] != "" }
-
-func (f childField) selectsUnitsAt(level procedure.Level) bool { return unitWidgets[f.widget] == level }
 
 // checkConstant adds a flaw if a field of the child case does not accept a constant.
-func (c *checker) checkConstant(value any, theirs childField) {
-	if !theirs.accepts(value) {
+func (c *checker) checkConstant(value any, theirs ChildField) {
+	if !theirs.Accepts(value) {
 		c.addFlaw("order.open", "子办件的「%s」无法使用固定值 %.40s：类型、选项或取值范围不符",
-			theirs.Title, formatAsJSON(value))
+			theirs.Title, FormatAsJSON(value))
 	}
 }
-
-// accepts reports whether the field can hold a decoded JSON value.
-func (f childField) accepts(value any) bool {
-	within := func(n float64, least, most *int64) bool {
-		return (least == nil || n >= float64(*least)) && (most == nil || n <= float64(*most))
-	}
-	switch v := value.(type) {
-	case bool:
-		return f.Type == "boolean"
-	case float64:
-		return f.Type == "integer" &&
-			v == math.Trunc(v) &&
-			within(v, f.Minimum, f.Maximum) &&
-			(len(f.OneOf) == 0 || f.findChoice(v) != nil)
-	case string:
-		if f.Format == "date" || f.widget == "date" {
-			_, err := calendar.ParseDate(v)
-			return err == nil
-		}
-		if len(f.OneOf) > 0 {
-			return v != "" && f.findChoice(v) != nil
-		}
-		return f.Type == "string" && v != "" && within(float64(utf8.RuneCountInString(v)), nil, f.MaxLength)
-	}
-	return false
-}
-
-func formatAsJSON(value any) string { return string(mustMarshal(value)) }
 
 // canBeEmptyAt explores the whole definition and reports whether a path reaches line while field is empty. A
 // checkbox is never empty.
-func (d *Definition) canBeEmptyAt(line, field string) (lacks bool) {
+func canBeEmptyAt(d *Definition, line, field string) (lacks bool) {
 	if d.Field(field).Type == procedure.FieldYes {
 		return false
 	}
@@ -232,33 +130,55 @@ func (d *Definition) canBeEmptyAt(line, field string) (lacks bool) {
 	return lacks
 }
 
-// maxSamples bounds the forms that ChildSamples makes.
-const maxSamples = 64
-
-// ChildSamples returns up to maxSamples partial forms of the linked case that o opens: its constants with each
-// combination of copied choices and checkboxes; a field that would exceed the limit is left out. The child's own Check
-// can then test rules that no schema states.
-func (d *Definition) ChildSamples(o Open) []map[string]any {
-	samples := []map[string]any{{}}
-	maps.Copy(samples[0], o.Set)
-	for _, theirs := range slices.Sorted(maps.Keys(o.Take)) {
-		ours := d.Field(o.Take[theirs])
-		values := slicex.Map(ours.Choices, func(choice Choice) any { return choice.Title })
-		if ours.Type == procedure.FieldYes {
-			values = []any{false, true}
-		}
-		if len(values) == 0 || len(values)*len(samples) > maxSamples {
-			continue
-		}
-		var next []map[string]any
-		for _, sample := range samples {
-			for _, value := range values {
-				next = append(next, maps.Clone(sample))
-				next[len(next)-1][theirs] = value
-			}
-		}
-		samples = next
+// checkOpenLine checks a line that opens a case, apart from the child's form: see CheckOpen.
+func (c *checker) checkOpenLine(o Open, in listContext) {
+	c.checkLength(o.Title, "步骤名称", 12)
+	if o.Kind == "" ||
+		slices.ContainsFunc(slices.Collect(maps.Values(o.Take)), func(name string) bool {
+			return c.d.Field(name) == nil
+		}) {
+		c.addFlaw("order.open", "请选择需发起的事项和带入字段")
 	}
 
-	return samples
+	if in.each != nil {
+		c.addFlaw("order.open", "分单位办理的步骤内不得发起其他事项")
+	}
+	for _, text := range o.WrittenTexts() {
+		c.requireText(text, "带入的文本", 500)
+	}
+
+	if o.Within != nil {
+		c.checkPeriod(*o.Within)
+	}
+
+	switch {
+	case o.Who != nil:
+		c.checkPlacedWho(*o.Who)
+	case c.d.Public || c.d.Schedule != nil:
+		c.addFlaw("order.open", "居民提交或定期自动发起的办件无经办人，请指定子办件的发起岗位")
+	case o.Within != nil:
+		c.addFlaw("order.open", "仅由岗位发起时可设置发起期限")
+	}
+}
+
+// checkWrittenText checks that a field of the child accepts a composed text.
+func (c *checker) checkWrittenText(text string, theirs ChildField) {
+	if theirs.Type != "string" || len(theirs.OneOf) > 0 || theirs.Format != "" ||
+		(theirs.widget != "" && theirs.widget != "textarea") {
+		c.addFlaw("order.open", "子办件的「%s」不是文字字段，无法带入自定义文本", theirs.Title)
+	} else if least := ReplaceVariables(text, func(string) string { return "某" }); !theirs.Accepts(least) {
+		c.addFlaw("order.open", "带入子办件「%s」的文本过长", theirs.Title)
+	}
+}
+
+// isKeptBy reports whether mine, a copy of the template's o, has o's Kind and Set values. It is always true if o is
+// nil or not Fixed.
+func isKeptBy(o *Open, mine *Open) bool {
+	if o == nil || !o.Fixed {
+		return true
+	}
+	return mine != nil && mine.Kind == o.Kind &&
+		!slices.ContainsFunc(slices.Collect(maps.Keys(o.Set)), func(field string) bool {
+			return FormatAsJSON(mine.Set[field]) != FormatAsJSON(o.Set[field])
+		})
 }

@@ -44,7 +44,7 @@ func (c *checker) checkList(list []Line, in listContext) {
 		c.checkTextVariables(l, in)
 		c.checkLaneFields(l, in)
 		c.checkObjections(list, l, in)
-		if skipsIntoObjections(list, i) {
+		if SkipsIntoObjections(list, i) {
 			c.addMeaningFinding("objections.skipped",
 				"无需公示的办件也会进入异议核查环节。请在公示之后添加跳转，跳过该环节")
 		}
@@ -61,8 +61,8 @@ func (c *checker) checkList(list []Line, in listContext) {
 }
 
 func (c *checker) checkTextVariables(l Line, in listContext) {
-	for _, text := range l.texts() {
-		for _, name := range variablesIn(text) {
+	for _, text := range l.Texts() {
+		for _, name := range VariablesIn(text) {
 			c.checkVariable(name, in)
 		}
 	}
@@ -71,8 +71,8 @@ func (c *checker) checkTextVariables(l Line, in listContext) {
 // checkVariable adds a flaw for a {variable} in a text that names nothing known in this list.
 func (c *checker) checkVariable(name string, in listContext) {
 	line := c.d.Line(name)
-	isDeclared := c.d.Field(name) != nil || c.d.findFigure(name) != nil || c.d.findNaming(name) != nil
-	isResult := line != nil && len(line.namesWritten()) > 0
+	isDeclared := c.d.Field(name) != nil || c.d.FindFigure(name) != nil || c.d.FindNaming(name) != nil
+	isResult := line != nil && len(line.NamesWritten()) > 0
 	isOfList := (name == Unit && in.each != nil) || (name == Round && in.repeated)
 	known := isDeclared || isResult || isOfList || name == CaseFiler
 	if !known {
@@ -82,7 +82,7 @@ func (c *checker) checkVariable(name string, in listContext) {
 
 // checkTarget adds a flaw if a jump leads to a line that is in neither this list nor an enclosing one.
 func (c *checker) checkTarget(to string, in listContext) {
-	if to != "" && lineIndex(in.around, to) < 0 {
+	if to != "" && LineIndex(in.around, to) < 0 {
 		c.addFlaw("then.nowhere", "目标步骤不存在或位于其他分支内")
 	}
 }
@@ -92,8 +92,8 @@ func (c *checker) checkTarget(to string, in listContext) {
 func (c *checker) checkNestedLists(l Line, in listContext) {
 	in.depth++
 	switch {
-	case in.depth > maxDepth:
-		c.addFlaw("size", "最多嵌套 %d 层", maxDepth)
+	case in.depth > MaxDepth:
+		c.addFlaw("size", "最多嵌套 %d 层", MaxDepth)
 		return
 	case l.Each != nil:
 		f := c.d.Field(l.Each.Of)
@@ -103,7 +103,7 @@ func (c *checker) checkNestedLists(l Line, in listContext) {
 		}
 		in.each = f
 		in.parallel = true
-		in.tasks = in.tasks * max(1, min(f.limit(), maxTasks))
+		in.tasks = in.tasks * max(1, min(f.Limit(), MaxTasks))
 	case l.Every != nil:
 		c.checkPeriod(l.Every.Period)
 		c.checkBasis(l.Every.Basis)
@@ -132,14 +132,14 @@ func (c *checker) checkNestedLists(l Line, in listContext) {
 func (c *checker) checkLanesIndependent(lanes []Lane) {
 	for i, lane := range lanes {
 		for j, other := range lanes {
-			for _, l := range flattenLines(lane.Do) {
-				for _, o := range flattenLines(other.Do) {
-					touched := slices.Concat(c.d.namesRead(*l), l.namesWritten())
-					if i != j && slices.ContainsFunc(o.namesWritten(), func(name string) bool {
+			for _, l := range FlattenLines(lane.Do) {
+				for _, o := range FlattenLines(other.Do) {
+					touched := slices.Concat(c.d.NamesRead(*l), l.NamesWritten())
+					if i != j && slices.ContainsFunc(o.NamesWritten(), func(name string) bool {
 						return slices.Contains(touched, name)
 					}) {
 						c.addFlaw("side.shared", "%s和%s同时办理，无法引用对方的答复",
-							c.d.displayName(l.Name), c.d.displayName(o.Name))
+							c.d.DisplayName(l.Name), c.d.DisplayName(o.Name))
 					}
 				}
 			}
@@ -149,7 +149,7 @@ func (c *checker) checkLanesIndependent(lanes []Lane) {
 
 // checkAutomaticLine checks a line that is neither a stage nor has nested lists.
 func (c *checker) checkAutomaticLine(l Line, in listContext) {
-	if l.Go != Back || !c.d.isInChange(l.Name) {
+	if l.Go != Back || !c.d.IsInChange(l.Name) {
 		c.checkTarget(l.Go, in)
 	}
 	c.checkLength(l.Phase, "转入执行说明", 200)
@@ -183,7 +183,7 @@ func (c *checker) checkAutomaticLine(l Line, in listContext) {
 		c.checkRegisterEntry(*l.Enter)
 	case l.Open != nil:
 		c.checkOpenLine(*l.Open, in)
-		if l.Open.Who == nil && c.d.firstStarter().IsAllStaff() {
+		if l.Open.Who == nil && c.d.FirstStarter().IsAllStaff() {
 			c.addFlaw("order.open", "本事项可由全体工作人员发起，请指定子办件的发起岗位")
 		}
 	case l.Call != nil:
@@ -258,20 +258,20 @@ func (c *checker) checkStage(list []Line, i int, in listContext) {
 		c.addFlaw("wait.undated", "请选择日期字段作为办理期限")
 	}
 
-	if in.tasks > maxTasks && slices.ContainsFunc(c.d.Form, func(f Field) bool { return f.At == l.Name }) {
+	if in.tasks > MaxTasks && slices.ContainsFunc(c.d.Form, func(f Field) bool { return f.At == l.Name }) {
 		c.addFlaw("order.long",
 			"需填表的环节在每个办件中最多办理 %d 次。请降低单位数量上限或定期办理次数，或将字段改为意见和附件",
-			maxTasks)
+			MaxTasks)
 	}
 
 	for _, back := range s.Back {
-		if at := lineIndex(list, back); at < 0 || at >= i || list[at].Ask == nil {
+		if at := LineIndex(list, back); at < 0 || at >= i || list[at].Ask == nil {
 			c.addFlaw("then.nowhere", "仅可退回至同一层级中排序在前的环节")
 		}
 	}
 
-	if len(s.Answers) == 0 || len(s.Answers) > maxAnswers {
-		c.addFlaw("answer.none", "须设置 1 至 %d 个答复", maxAnswers)
+	if len(s.Answers) == 0 || len(s.Answers) > MaxAnswers {
+		c.addFlaw("answer.none", "须设置 1 至 %d 个答复", MaxAnswers)
 		return
 	}
 	for n := range s.Answers {
@@ -289,7 +289,7 @@ func (c *checker) checkStage(list []Line, i int, in listContext) {
 func (c *checker) checkAnswer(list []Line, i, n int, in listContext) {
 	l := list[i]
 	a := l.Ask.Answers[n]
-	if !namePattern.MatchString(string(a.Answer)) || a.Answer == procedure.Silent || a.Answer == procedure.Return ||
+	if !NamePattern.MatchString(string(a.Answer)) || a.Answer == procedure.Silent || a.Answer == procedure.Return ||
 		slices.ContainsFunc(l.Ask.Answers[:n], func(o Answer) bool {
 			return o.Answer == a.Answer || o.Label == a.Label
 		}) {
@@ -321,7 +321,7 @@ func (c *checker) checkAnswer(list []Line, i, n int, in listContext) {
 		c.checkClockAct(act, in, returns || a.Aside)
 	}
 
-	to := lineIndex(list, a.Then)
+	to := LineIndex(list, a.Then)
 	leadsToStage := a.Then != "" && to >= 0 && list[to].Ask != nil && len(list[to].When) == 0
 	hasPeriod := len(l.Ask.Within) > 0 || l.Ask.On != ""
 
@@ -342,7 +342,7 @@ func (c *checker) checkAnswer(list []Line, i, n int, in listContext) {
 func (c *checker) checkNaming(n Naming) {
 	c.checkRole(n.Role)
 	c.checkChosenPeople(n)
-	if !namePattern.MatchString(n.As) || isReservedName(n.As) || c.d.Field(n.As) != nil || c.d.Line(n.As) != nil {
+	if !NamePattern.MatchString(n.As) || isReservedName(n.As) || c.d.Field(n.As) != nil || c.d.Line(n.As) != nil {
 		c.addFlaw("name.invalid", "承办单位代码 %.40q 无效", n.As)
 	}
 	if slices.ContainsFunc(n.Levels, func(l procedure.Level) bool { return l.Title() == "" }) ||
@@ -382,7 +382,7 @@ func (c *checker) checkSilence(s *Stage, in listContext) {
 		c.checkTarget(s.Silence, in)
 	}
 	// The period must be the stage's own. A shared clock could run out before anybody is asked.
-	if s.Undated != "" || s.On != "" || (s.hasDetour() && len(s.SilenceWhen) == 0) || s.Sign == procedure.All ||
+	if s.Undated != "" || s.On != "" || (s.HasDetour() && len(s.SilenceWhen) == 0) || s.Sign == procedure.All ||
 		s.Sign == procedure.InTurn {
 		c.addFlaw("silence", "到期自动流转的环节须单独设置期限，且不得为会签")
 	}

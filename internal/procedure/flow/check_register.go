@@ -20,7 +20,7 @@ func (c *checker) checkRegisterEntry(e Entry) {
 		c.addFlaw("order.enter", "台账名称不得包含冒号、斜线，首尾不得有空格")
 	}
 
-	if !c.d.hasColumns(e) ||
+	if !c.d.HasColumns(e) ||
 		!slices.Contains([]procedure.FieldType{
 			procedure.FieldText, procedure.FieldChoice,
 		}, c.d.Field(e.Fields[0]).Type) {
@@ -34,41 +34,21 @@ func (c *checker) checkRegisterEntry(e Entry) {
 		return o.Register == e.Register &&
 			(o.Readers != e.Readers || !slices.Equal(o.Posts, e.Posts) || o.Key != e.Key || o.KeyField != e.KeyField)
 	}
-	if slices.ContainsFunc(c.d.registerEntries(), differs) {
+	if slices.ContainsFunc(c.d.RegisterEntries(), differs) {
 		c.addFlaw("register.differs", "记入「%s」的各步骤，「查看范围」和「合并规则」须一致", e.Register)
 	}
-}
-
-// hasColumns reports whether a register entry names at least one field, and only fields that exist.
-func (d *Definition) hasColumns(e Entry) bool {
-	return len(e.Fields) > 0 && !slices.ContainsFunc(e.Fields, func(name string) bool { return d.Field(name) == nil })
-}
-
-// PublishesField reports whether a notice of the procedure publishes a field.
-func (d *Definition) PublishesField(field string) bool {
-	return d.hasLine(func(l *Line) bool {
-		return l.Show != nil && slices.Contains(l.neededNames(), field)
-	})
-}
-
-// recordsResidentData reports whether an entry has a field that residents fill in and that no notice of the
-// procedure makes public.
-func (d *Definition) recordsResidentData(e Entry) bool {
-	return slices.ContainsFunc(e.Fields, func(name string) bool {
-		return d.isResidentField(*d.Field(name)) && name != d.Concerned && !d.PublishesField(name)
-	})
 }
 
 // checkRegisterReaders adds flaws if a register's readers are invalid, or would see private fields or residents' data
 // that they may not.
 func (c *checker) checkRegisterReaders(e Entry) {
 	switch {
-	case e.Readers != "" && readersWords[e.Readers] == "":
+	case e.Readers != "" && ReadersWords[e.Readers] == "":
 		c.addFlaw("register.readers", "请选择台账的查看范围")
-	case c.d.recordsResidentData(e) && e.Readers != "" && e.Readers != procedure.ReadersCase:
+	case c.d.RecordsResidentData(e) && e.Readers != "" && e.Readers != procedure.ReadersCase:
 		c.addFlaw("register.readers",
 			"本台账含居民填写的非公示字段，系统已告知居民，这些内容仅向有权查看办件的人员开放。「查看范围」请选择「%s」",
-			readersWords[procedure.ReadersCase])
+			ReadersWords[procedure.ReadersCase])
 	case (e.Readers == procedure.ReadersPosts) != (len(e.Posts) > 0):
 		c.addFlaw("register.readers", "向指定岗位开放的台账须选择岗位，其他台账不得选择")
 	}
@@ -87,12 +67,12 @@ func (c *checker) checkRegisterReaders(e Entry) {
 func (c *checker) checkRegisterKey(e Entry) {
 	f := c.d.Field(e.KeyField)
 	switch {
-	case e.Key != "" && keyWords[e.Key] == "":
+	case e.Key != "" && KeyWords[e.Key] == "":
 		c.addFlaw("register.key", "请选择合并规则")
 	case e.Key != procedure.KeyField && e.KeyField != "":
 		c.addFlaw("register.key", "仅按证件号码合并的台账需选择号码字段")
 	case e.Key == procedure.KeyField &&
-		(f == nil || (f.Type != procedure.FieldText && f.Type != procedure.FieldID) || c.d.isLater(f.At, c.at.Line)):
+		(f == nil || (f.Type != procedure.FieldText && f.Type != procedure.FieldID) || c.d.IsLater(f.At, c.at.Line)):
 		c.addFlaw("register.key", "请选择证件号码字段：类型须为身份证号码或单行文字，且在本步骤之前填写")
 	}
 }
@@ -104,7 +84,7 @@ func (c *checker) warnAboutRegister(e Entry) {
 	if c.d.Confined && row.Readers != procedure.ReadersCase {
 		c.addWarning("register.unconfined",
 			"本事项仅限参与办理的人员查看，但本台账还向其他人员开放。如需限制，「查看范围」请选择「%s」",
-			readersWords[procedure.ReadersCase])
+			ReadersWords[procedure.ReadersCase])
 	}
 
 	for i, column := range row.Columns {
@@ -120,23 +100,10 @@ func (c *checker) warnAboutRegister(e Entry) {
 	case row.Key == procedure.KeyName && name.NamesPerson():
 		c.addWarning("register.namesakes",
 			"按「%s」合并会将同名人员合为一条记录。「合并规则」请选择「%s」或按证件号码合并",
-			name.Title, keyWords[procedure.KeyCase])
+			name.Title, KeyWords[procedure.KeyCase])
 	case money != nil && row.Key != procedure.KeyCase && (e.Key != "" || row.Readers != procedure.ReadersDistrict):
 		c.addWarning("register.amount",
 			"多个办件合为一条记录时，「%s」仅显示最新值，不作累加。如需逐笔列明，「合并规则」请选择「%s」",
-			money.Title, keyWords[procedure.KeyCase])
+			money.Title, KeyWords[procedure.KeyCase])
 	}
 }
-
-var (
-	readersWords = map[procedure.RegisterReaders]string{
-		procedure.ReadersCase:     "可查看来源办件的人员",
-		procedure.ReadersPosts:    "可查看来源办件的人员及指定岗位",
-		procedure.ReadersDistrict: "全区工作人员",
-	}
-	keyWords = map[procedure.RegisterKey]string{
-		procedure.KeyCase:  "每个办件单独登记",
-		procedure.KeyField: "按证件号码合并",
-		procedure.KeyName:  "按名称合并",
-	}
-)

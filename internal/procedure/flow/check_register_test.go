@@ -42,7 +42,7 @@ func TestRegisterSettingsAreChecked(t *testing.T) {
 		d.Order = append([]Line{{Name: "row", Enter: &c.entry}}, d.Order...)
 		found := Check(d).Flaws
 		if len(found) == 0 {
-			found = d.Warnings(func(procedure.Seat) (int, int) { return 1, 0 })
+			found = Warnings(d, func(procedure.Seat) (int, int) { return 1, 0 })
 		}
 		require.Equal(t, c.want, joinWords(found, func(f Flaw) string { return f.Code }), name)
 	}
@@ -53,7 +53,7 @@ func TestWhatResidentsFileStaysWithTheCase(t *testing.T) {
 	d := Template("report")
 	d.Form = append(d.Form, Field{Name: "thing", Title: "事项名称", Type: procedure.FieldText})
 	e := Entry{Register: "需求清单", Fields: []string{"thing"}}
-	d.insert("complaint", Line{Name: "row", Enter: &e})
+	Insert(d, "complaint", Line{Name: "row", Enter: &e})
 	require.Empty(t, Check(d).Flaws)
 	require.Equal(t, procedure.ReadersCase, d.Row(e).WithDefaults().Readers)
 	e.Readers = procedure.ReadersDistrict
@@ -64,7 +64,7 @@ func TestTheRegistersOfTemplatesAreSharedAndMergedByName(t *testing.T) {
 	t.Parallel()
 	for _, name := range Templates() {
 		d := Template(name)
-		for _, e := range d.registerEntries() {
+		for _, e := range d.RegisterEntries() {
 			row := d.Row(e).WithDefaults()
 			c := &checker{d: d}
 			c.warnAboutRegister(e)
@@ -83,7 +83,7 @@ func TestTheRegistersOfTemplatesAreSharedAndMergedByName(t *testing.T) {
 func TestARowWithPeopleIsStillKnownByItsEntry(t *testing.T) {
 	t.Parallel()
 	d, e := Template("simple"), Entry{Register: "登记", Fields: []string{"matter"}, Filer: true, Approver: true}
-	d.insert("done", Line{Name: "row", Enter: &e})
+	Insert(d, "done", Line{Name: "row", Enter: &e})
 	row := d.RowAt(*d.Line("row"), Values{{Name: "review", Is: "agree"}})
 	require.Equal(t, []string{"matter", "case.filer", "review.approver"},
 		slicex.Map(row.Columns, func(c procedure.Column) string { return c.Field }))

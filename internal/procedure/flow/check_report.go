@@ -27,7 +27,7 @@ func (c *checker) checkUrgentConditions() {
 	c.checkFormTests(c.d.Urgent)
 
 	readsUnfitField := func(test Test) bool {
-		return !c.d.isFiledField(test.Of) || len(c.d.Field(test.Of).Only) > 0
+		return !c.d.IsFiledField(test.Of) || len(c.d.Field(test.Of).Only) > 0
 	}
 	if slices.ContainsFunc(c.d.Urgent, readsUnfitField) {
 		c.addFlaw("when.value", "条件仅可引用发起时填写的非保密字段")
@@ -43,9 +43,9 @@ func (c *checker) checkReopenSettings(reopening Reopening) {
 	switch {
 	case !c.d.Public:
 		c.addFlaw("reopen", "仅居民提交的事项可由居民要求重办")
-	case !c.d.hasFitReopenMark(reopening):
+	case !hasFitReopenMark(c.d, reopening):
 		c.addFlaw("reopen", "请选择重办标记字段：须为发起时始终可填的非保密勾选字段")
-	case !c.d.hasFitReopenReason(reopening):
+	case !hasFitReopenReason(c.d, reopening):
 		mark := c.d.Field(reopening.Mark)
 		c.addFlaw("reopen", "请选择情况说明字段：须为仅在勾选「%s」时填写的多行文字，字数上限不低于 %d 字",
 			mark.Title, minReason)
@@ -53,8 +53,8 @@ func (c *checker) checkReopenSettings(reopening Reopening) {
 }
 
 // hasFitReopenMark reports whether the mark is a checkbox of the filing that is always asked and not confidential.
-func (d *Definition) hasFitReopenMark(reopening Reopening) bool {
-	if !d.isFiledField(reopening.Mark) {
+func hasFitReopenMark(d *Definition, reopening Reopening) bool {
+	if !d.IsFiledField(reopening.Mark) {
 		return false
 	}
 
@@ -66,14 +66,14 @@ func (d *Definition) hasFitReopenMark(reopening Reopening) bool {
 
 // hasFitReopenReason reports whether the reason is a long text of the filing that has enough room, and whose only
 // condition is the mark.
-func (d *Definition) hasFitReopenReason(reopening Reopening) bool {
-	if !d.isFiledField(reopening.Reason) {
+func hasFitReopenReason(d *Definition, reopening Reopening) bool {
+	if !d.IsFiledField(reopening.Reason) {
 		return false
 	}
 
 	reason := d.Field(reopening.Reason)
 	dependsOnMark := len(reason.When) == 1 && reason.When[0].Of == reopening.Mark
-	return reason.Type == procedure.FieldLong && reason.limit() >= minReason && dependsOnMark
+	return reason.Type == procedure.FieldLong && reason.Limit() >= minReason && dependsOnMark
 }
 
 // checkRevisionsAndJoins checks a stage's answers that revise the form or join the case to another, and also the
@@ -118,7 +118,7 @@ func (c *checker) checkRevisingOrJoiningAnswer(line Line, in listContext, answer
 		answer.Resident != "")
 
 	switch {
-	case !c.d.Public || isNested || !endsWithOneAnswer || c.d.submitsForm(line):
+	case !c.d.Public || isNested || !endsWithOneAnswer || c.d.SubmitsForm(line):
 		c.addFlaw("answer.report", "「%s」：更正和并案仅适用于居民提交的事项，且不得用于会签、需填表的环节或分支",
 			answer.Label)
 	case effects > 1:
@@ -137,7 +137,7 @@ func (c *checker) checkRevisedField(line Line, answer Answer, name string) {
 
 	// A revision does not deal with the report, so the case may not move on.
 	goesToNextStep := answer.Then == ""
-	goesToLaterStage := c.d.isLater(answer.Then, line.Name) && c.d.Stage(answer.Then) != nil
+	goesToLaterStage := c.d.IsLater(answer.Then, line.Name) && c.d.Stage(answer.Then) != nil
 	if goesToNextStep || goesToLaterStage {
 		c.addFlaw("answer.report", "「%s」：更正后本环节仍需办理，「后续流转」不得选择下一步或后续环节", answer.Label)
 	}
@@ -145,10 +145,10 @@ func (c *checker) checkRevisedField(line Line, answer Answer, name string) {
 	// The new value may call for an earlier stage, so the case must go back at least as far as that stage.
 	readsField := func(test Test) bool { return test.Of == name }
 	for _, other := range c.d.Lines() {
-		dependsOnField := other.Ask != nil && slices.ContainsFunc(flattenTests(other.When), readsField)
-		if dependsOnField && c.d.isLater(line.Name, other.Name) && c.d.isLater(answer.Then, other.Name) {
+		dependsOnField := other.Ask != nil && slices.ContainsFunc(FlattenTests(other.When), readsField)
+		if dependsOnField && c.d.IsLater(line.Name, other.Name) && c.d.IsLater(answer.Then, other.Name) {
 			c.addFlaw("answer.report", "「%s」：%s是否办理取决于「%s」，更正后须返回该步骤或其之前的步骤",
-				answer.Label, c.d.displayName(other.Name), c.d.Field(name).Title)
+				answer.Label, c.d.DisplayName(other.Name), c.d.Field(name).Title)
 		}
 	}
 }
@@ -163,4 +163,51 @@ func (c *checker) mayReviseField(name string) bool {
 	field := c.d.Field(name)
 	isConfidential := len(field.Only) > 0
 	return !isConfidential && (field.Type == procedure.FieldChoice || name == c.d.Concerned)
+}
+
+// isRevisable reports whether some answer revises fields of the filing (更正).
+func isRevisable(d *Definition) bool {
+	return d.HasLine(func(l *Line) bool { return len(l.Ask.RevisedFields()) > 0 })
+}
+
+// checkTriage checks the stage that completes a case whose Triage checkbox is ticked (待分派). It must come first and
+// belong to the district, and the case may leave it only with the missing fields filled in, or by ending. This ensures
+// that no other line reads an empty field, or looks for a holder in an unknown community.
+func (c *checker) checkTriage() {
+	d := c.d
+	if d.Triage == "" {
+		return
+	}
+
+	c.at = Flaw{Message: "待分派"}
+	mark, l := d.Field(d.Triage), d.TriageLine()
+	if !d.IsFiledField(d.Triage) || mark.Type != procedure.FieldYes || len(mark.When) > 0 || len(mark.Only) > 0 {
+		c.addFlaw("triage", "请选择待分派标记字段：须为发起时填写、不带条件的非保密勾选字段")
+		return
+	}
+
+	isTicked := func(t Test) bool { return t.Of == d.Triage && !t.Not && len(t.Or) == 0 }
+	if len(d.TriagedFields()) == 0 || len(l.When) != 1 || !isTicked(l.When[0]) {
+		c.addFlaw("triage", "首个环节须仅在勾选「%s」时办理，并设有更正字段的答复", mark.Title)
+		return
+	}
+
+	above := d.Above
+	if l.Ask.Above != nil {
+		above = *l.Ask.Above
+	}
+	isLocal := func(w Who) bool { return procedure.Where(w.At) != procedure.AtDistrict }
+	tellsLocally := func(clock Clock) bool { return clock.Late != nil && isLocal(clock.Late.Who) }
+	if isLocal(l.Ask.Who) || isLocal(above) || slices.ContainsFunc(d.Clocks, tellsLocally) {
+		c.addFlaw("triage", "分派前尚未确定社区，「%s」的办理人、上级及时限督办对象均须为区级岗位", l.Ask.Title)
+	}
+
+	leavesEmpty := func(a Answer) bool {
+		to := d.Line(a.Then)
+		return len(a.Revises) == 0 &&
+			(to == nil || to.End == nil || len(to.When) > 0 || to.End.State == procedure.Completed)
+	}
+	if l.Ask.Silence != "" || slices.ContainsFunc(l.Ask.Answers, leavesEmpty) {
+		c.addFlaw("triage", "「%s」须补填字段或不予受理，不得在字段为空时继续流转", l.Ask.Title)
+	}
 }

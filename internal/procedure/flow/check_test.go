@@ -1,7 +1,6 @@
 package flow
 
 import (
-	"slices"
 	"strings"
 	"testing"
 
@@ -9,35 +8,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
-	"gongzhi/rules"
 )
-
-func codes(flaws []Flaw) (all []string) {
-	for _, f := range flaws {
-		all = append(all, f.Code+" "+f.Line+f.Field)
-	}
-	return all
-}
-
-func (d *Definition) insert(before string, lines ...Line) {
-	d.Order = slices.Insert(d.Order, lineIndex(d.Order, before), lines...)
-}
-
-func ask(name string) Line {
-	return Line{
-		Name: name,
-		Ask: &Stage{
-			Title:   name,
-			Does:    "办",
-			Who:     Who{Role: procedure.Hotline, At: "district"},
-			Undated: "不设期限",
-			Basis:   own,
-			Answers: []Answer{{Answer: procedure.Agree, Label: "同意"}},
-		},
-	}
-}
-
-var own = procedure.Basis{Text: "本区设定", Tag: rules.Default}
 
 // Every mistake is planted in 我要报事, which has none, and is found where it is.
 func TestPlantedMistakes(t *testing.T) {
@@ -57,7 +28,7 @@ func TestPlantedMistakes(t *testing.T) {
 		{"order.dead_end review", func(d *Definition) { d.Stage("review").Answers[0].Then = "review" }},
 		{
 			"order.open_end last",
-			func(d *Definition) { d.Order = append(d.Order, ask("last")); callback(d).Then = "last" },
+			func(d *Definition) { d.Order = append(d.Order, Ask("last")); callback(d).Then = "last" },
 		},
 		{"order.spin sort", func(d *Definition) { d.Line("complaint").Go = "begin" }},
 		{
@@ -79,7 +50,7 @@ func TestPlantedMistakes(t *testing.T) {
 		{"wait.undated grid", func(d *Definition) { d.Stage("grid").Within = d.Stage("grid").Within[:1] }},
 		{
 			"wait.undated day",
-			func(d *Definition) { d.insert("done", Line{Name: "day", Wait: &Wait{Title: "等", Basis: own}}) },
+			func(d *Definition) { Insert(d, "done", Line{Name: "day", Wait: &Wait{Title: "等", Basis: Own}}) },
 		},
 		{
 			"wait.undated day",
@@ -95,8 +66,8 @@ func TestPlantedMistakes(t *testing.T) {
 				})
 				d.Triage = ""
 				d.Order = []Line{
-					ask("a"),
-					{Name: "day", Wait: &Wait{Title: "等", Basis: own, Until: "visit"}},
+					Ask("a"),
+					{Name: "day", Wait: &Wait{Title: "等", Basis: Own, Until: "visit"}},
 					*d.Line("refused"),
 				}
 				d.Field("phone").Only = []string{"a"}
@@ -116,7 +87,7 @@ func TestPlantedMistakes(t *testing.T) {
 		{
 			"then.nowhere callback",
 			func(d *Definition) {
-				d.insert("done", Line{Name: "both", Side: []Lane{{[]Line{ask("inner")}}}})
+				Insert(d, "done", Line{Name: "both", Side: []Lane{{[]Line{Ask("inner")}}}})
 				callback(d).Then = "inner"
 			},
 		},
@@ -142,15 +113,15 @@ func TestPlantedMistakes(t *testing.T) {
 		{
 			"side.shared both",
 			func(d *Definition) {
-				second := ask("second")
+				second := Ask("second")
 				second.When = []Test{{Of: "first", Is: []string{"agree"}}}
-				d.insert("done", Line{Name: "both", Side: []Lane{{[]Line{ask("first")}}, {[]Line{second}}}})
+				Insert(d, "done", Line{Name: "both", Side: []Lane{{[]Line{Ask("first")}}, {[]Line{second}}}})
 			},
 		},
 		{
 			"side.shared stops",
 			func(d *Definition) {
-				d.insert("done", Line{
+				Insert(d, "done", Line{
 					Name: "both",
 					Side: []Lane{{[]Line{{Name: "stops", Clock: &Act{Do: Stop, Clock: "total"}}}}},
 				})
@@ -175,18 +146,18 @@ func TestPlantedMistakes(t *testing.T) {
 					Every: &Every{
 						Period: Period{N: 1, Unit: calendar.Month},
 						Times:  12,
-						Basis:  own,
-						Do:     []Line{ask("monthly")},
+						Basis:  Own,
+						Do:     []Line{Ask("monthly")},
 					},
 				}
-				d.insert("done", Line{Name: "each", Each: &Each{"places", []Line{every}}})
+				Insert(d, "done", Line{Name: "each", Each: &Each{"places", []Line{every}}})
 			},
 		},
 	} {
 		d := Template("report")
 		test.plant(d)
 		proof := Check(d)
-		require.Contains(t, codes(proof.Flaws), test.found, "%+v", proof.Flaws)
+		require.Contains(t, Codes(proof.Flaws), test.found, "%+v", proof.Flaws)
 		require.Empty(t, proof.Ways)
 		require.NotEmpty(t, d.Words(), "what is wrong can still be read")
 		require.NotPanics(t, func() { d.Picture() }, test.found)
@@ -211,7 +182,7 @@ func TestTooManyWaysAreRefused(t *testing.T) {
 	d := Template("simple")
 	for _, c := range "abcdefghijkl" {
 		d.Form = append(d.Form, Field{Name: string(c), Title: string(c), Type: procedure.FieldYes})
-		d.insert("done", Line{
+		Insert(d, "done", Line{
 			Name: "if_" + string(c),
 			When: []Test{{Of: string(c), Is: []string{Yes}}},
 			Go:   "rejected",
@@ -220,52 +191,25 @@ func TestTooManyWaysAreRefused(t *testing.T) {
 			require.Empty(t, Check(d).Flaws)
 		}
 	}
-	require.Equal(t, []string{"size "}, codes(Check(d).Flaws))
+	require.Equal(t, []string{"size "}, Codes(Check(d).Flaws))
 }
 
 func TestVacantPosts(t *testing.T) {
 	t.Parallel()
 	d := Template("report")
-	require.Empty(t, d.CheckVacancies(func(procedure.Role) bool { return true }))
-	require.Empty(t, d.CheckVacancies(func(r procedure.Role) bool {
+	require.Empty(t, CheckVacancies(d, func(procedure.Role) bool { return true }))
+	require.Empty(t, CheckVacancies(d, func(r procedure.Role) bool {
 		return r != procedure.GridWorker
 	}), "the director acts")
 	d.Stage("grid").Silence = ""
-	require.Equal(t, []string{"seat.vacant grid"}, codes(d.CheckVacancies(func(r procedure.Role) bool {
+	require.Equal(t, []string{"seat.vacant grid"}, Codes(CheckVacancies(d, func(r procedure.Role) bool {
 		return r != procedure.GridWorker
 	})))
 }
 
-// meeting is a template in which the law has fixed a display and a quorum.
-func meeting() *Definition {
-	d := Template("simple")
-	d.Form = append(d.Form, Field{Name: "all", Title: "应到", Type: procedure.FieldNumber, At: "review"},
-		Field{Name: "came", Title: "到会", Type: procedure.FieldNumber, At: "review", Within: "all"})
-
-	d.insert(
-		"done",
-		Line{
-			Name: "quorum",
-			When: []Test{{Of: "came", Share: &Share{rules.MoreThanHalf, "all"}, Not: true, Fixed: true}},
-			Go:   "review",
-		},
-		Line{
-			Name: "hangs",
-			Show: &Notice{
-				Title: "公开",
-				Text:  "{came}人到会",
-				For:   &Period{N: 15, Unit: calendar.Day, Fixed: true},
-				Basis: own,
-			},
-		},
-	)
-
-	return d
-}
-
 func TestAQuorumIsTriedOnBothSides(t *testing.T) {
 	t.Parallel()
-	d := meeting()
+	d := Meeting()
 	var told []string
 	for _, way := range Check(d).Ways {
 		told = append(told, d.Summarize(way))
@@ -286,8 +230,8 @@ func TestAStageWithoutFieldsMayBeDoneByAllUnitsInAllPeriods(t *testing.T) {
 
 	every := Line{
 		Name:  "every",
-		Every: &Every{Period: Period{N: 1, Unit: calendar.Month}, Times: 60, Basis: own, Do: []Line{ask("monthly")}},
+		Every: &Every{Period: Period{N: 1, Unit: calendar.Month}, Times: 60, Basis: Own, Do: []Line{Ask("monthly")}},
 	}
-	d.insert("done", Line{Name: "each", Each: &Each{"places", []Line{every}}})
-	require.NotContains(t, codes(Check(d).Flaws), "order.long monthly")
+	Insert(d, "done", Line{Name: "each", Each: &Each{"places", []Line{every}}})
+	require.NotContains(t, Codes(Check(d).Flaws), "order.long monthly")
 }

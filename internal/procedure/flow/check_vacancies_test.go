@@ -11,18 +11,18 @@ import (
 func TestOneVacancyIsOneProblem(t *testing.T) {
 	t.Parallel()
 	d := Template("simple")
-	d.insert("done", ask("first"))
-	d.insert("done", ask("second"))
+	Insert(d, "done", Ask("first"))
+	Insert(d, "done", Ask("second"))
 	d.Starts = []procedure.Role{procedure.Hotline}
-	flaws := d.CheckVacancies(func(r procedure.Role) bool { return r != procedure.Hotline })
-	require.Equal(t, []string{"seat.vacant first"}, codes(flaws))
+	flaws := CheckVacancies(d, func(r procedure.Role) bool { return r != procedure.Hotline })
+	require.Equal(t, []string{"seat.vacant first"}, Codes(flaws))
 	require.Contains(t, flaws[0].Message, "「first」、「second」：本区尚无人担任")
 
 	d.Starts = []procedure.Role{procedure.GridWorker}
-	require.Len(t, d.CheckVacancies(func(procedure.Role) bool { return false }), 3, "three posts are vacant")
+	require.Len(t, CheckVacancies(d, func(procedure.Role) bool { return false }), 3, "three posts are vacant")
 
 	d.Stage("first").Who = d.Stage("review").Who
-	warnings := codes(d.Warnings(func(procedure.Seat) (all, vacant int) { return 3, 2 }))
+	warnings := Codes(Warnings(d, func(procedure.Seat) (all, vacant int) { return 3, 2 }))
 	require.Contains(t, warnings, "seat.rare review")
 	require.NotContains(t, warnings, "seat.rare first")
 }
@@ -32,7 +32,7 @@ func TestNoHeadStandsInForADutyThatNoUnitOfTheDistrictHas(t *testing.T) {
 	d := Template("report")
 	d.Stage("grid").Who = Who{Role: procedure.Auditor, At: string(procedure.AtDistrict)}
 
-	flaws := d.CheckVacancies(func(r procedure.Role) bool { return r != procedure.Auditor })
+	flaws := CheckVacancies(d, func(r procedure.Role) bool { return r != procedure.Auditor })
 
-	require.Equal(t, []string{"seat.vacant grid"}, codes(flaws))
+	require.Equal(t, []string{"seat.vacant grid"}, Codes(flaws))
 }

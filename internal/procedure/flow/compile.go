@@ -32,7 +32,7 @@ func (d *Definition) Procedure() procedure.Procedure {
 	}
 	d.compileList(&p, nil, d.Order)
 	p.Beginnings = d.describeRepetitions()
-	p.SealedWhy = textIf(d.recordsPayment(), "款项已发放，无法撤回，请联系办理单位。")
+	p.SealedWhy = textIf(d.RecordsPayment(), "款项已发放，无法撤回，请联系办理单位。")
 	p.ExecutionName = d.executionName()
 	p.Tables = d.compileTables()
 	d.compileMoney(&p)
@@ -51,7 +51,7 @@ func (d *Definition) executionName() string {
 		return ""
 	}
 	text := phases[0].Phase
-	return textIf(len([]rune(text)) <= longestLabel && len(variablesIn(text)) == 0, text)
+	return textIf(len([]rune(text)) <= longestLabel && len(VariablesIn(text)) == 0, text)
 }
 
 // compileList adds to p the stages in a list of steps (lines) and in its nested lists, with their periods. around has
@@ -77,7 +77,7 @@ func (d *Definition) compileList(p *procedure.Procedure, around []Line, list []L
 		}
 
 		p.Stages = append(p.Stages, s)
-		if !d.isInChange(l.Name) {
+		if !d.IsInChange(l.Name) {
 			p.Decides = append(p.Decides, s.Title)
 		}
 	}
@@ -105,10 +105,10 @@ func (d *Definition) compileStage(list []Line, index int, around []Line) procedu
 		Pays:       d.compilePayment(stage.Payment),
 	}
 
-	out.Seat.OrHead = d.fallsToHead(stage)
+	out.Seat.OrHead = d.FallsToHead(stage)
 	out.Excludes, out.OtherLeader = d.recusedParties(out.Seat), d.keepsLeadersRequests(out.Seat)
 	out.Judges = stage.Who.Leader != "" // nobody is his own leader
-	if stage.Sign == procedure.Single && (d.mayAskSeveral(stage.Who) || stage.System != "") {
+	if stage.Sign == procedure.Single && (d.MayAskSeveral(stage.Who) || stage.System != "") {
 		out.Sign = procedure.Any
 	}
 
@@ -131,13 +131,13 @@ func (d *Definition) compileStage(list []Line, index int, around []Line) procedu
 		out.Silence = procedure.Noted
 	}
 
-	out.Asks = d.fieldsAskedAt(name)
+	out.Asks = d.FieldsAskedAt(name)
 	if stage.Corrects {
 		out.Writes = []string{procedure.Application}
 	}
 
 	out.EditsForm, out.Anew = stage.Corrects || len(out.Asks) > 0, len(out.Asks) > 0 && !stage.Corrects
-	out.Binding = stage.Binding || out.EditsForm || stage.recordsPayment() || stage.System != ""
+	out.Binding = stage.Binding || out.EditsForm || stage.RecordsPayment() || stage.System != ""
 	out.CanTakeBack = !out.Binding && stage.Sign == procedure.Single
 	for _, a := range stage.Answers {
 		o, next := d.compileOption(a, list, index, around)
@@ -145,10 +145,10 @@ func (d *Definition) compileStage(list []Line, index int, around []Line) procedu
 		out.CanTakeBack = out.CanTakeBack && next && len(a.Clocks) == 0 && !a.Aside
 	}
 
-	out.Lane = d.compileLane(name)
+	out.Lane = d.CompileLane(name)
 	stage.compileReporting(&out)
 	d.compileChange(list[index], &out)
-	if stage.hasDetour() && stage.On == "" {
+	if stage.HasDetour() && stage.On == "" {
 		out.Clock = name
 	}
 
@@ -164,7 +164,7 @@ func (d *Definition) compileStage(list []Line, index int, around []Line) procedu
 	out.AwaitsCorrection = slices.ContainsFunc(stage.Answers, func(a Answer) bool { return a.Pays })
 	out.Reviews = d.checkedFields(name, out.Options)
 	for _, back := range stage.Back {
-		out.CanTakeBack = out.CanTakeBack && lineIndex(list, back) >= 0 && len(list[lineIndex(list, back)].When) == 0
+		out.CanTakeBack = out.CanTakeBack && LineIndex(list, back) >= 0 && len(list[LineIndex(list, back)].When) == 0
 	}
 
 	return out
@@ -206,7 +206,7 @@ func (d *Definition) compileOption(
 
 	index++
 	if a.Then != "" {
-		index = lineIndex(list, a.Then)
+		index = LineIndex(list, a.Then)
 	}
 
 	var to *Line
@@ -243,8 +243,8 @@ func (d *Definition) compileOption(
 		}
 	}
 
-	next = isHumanStage(to) && index >= 0
-	for index >= 0 && index+1 < len(list) && len(list[index+1].When) == 0 && to.isAutomaticStep() {
+	next = IsHumanStage(to) && index >= 0
+	for index >= 0 && index+1 < len(list) && len(list[index+1].When) == 0 && to.IsAutomaticStep() {
 		index++
 		to = &list[index] // the button names the next stage, not the automatic lines before it
 	}
@@ -264,13 +264,13 @@ func (d *Definition) compileOption(
 // skipAlternativeRefusals returns the first line without a condition at or after from, if it and all lines passed over
 // are documents or ends that turn the application down. Otherwise it returns from.
 func (d *Definition) skipAlternativeRefusals(from *Line) *Line {
-	at := lineIndex(d.Order, from.Name)
+	at := LineIndex(d.Order, from.Name)
 	for ; at >= 0 && at < len(d.Order) && len(d.Order[at].When) > 0; at++ {
-		if l := d.Order[at]; l.Issue == nil && (l.End == nil || !l.End.turnsDown()) {
+		if l := d.Order[at]; l.Issue == nil && (l.End == nil || !l.End.TurnsDown()) {
 			return from
 		}
 	}
-	if at < 0 || !isRefusal(d.Order, at) {
+	if at < 0 || !IsRefusal(d.Order, at) {
 		return from
 	}
 	return &d.Order[at]
@@ -279,29 +279,29 @@ func (d *Definition) skipAlternativeRefusals(from *Line) *Line {
 // Seat converts a Who into a procedure.Seat. If answers assign the case to w (派单), the seat has the role that the
 // first of them names.
 func (d *Definition) Seat(w Who) procedure.Seat {
-	if isBuiltInPlace(w.At) {
-		seat := d.postOf(w).placedSeat()
+	if IsBuiltInPlace(w.At) {
+		seat := d.PostOf(w).placedSeat()
 		seat.Leader = w.Leader
 		return seat
 	}
-	if w.isFiler() {
-		return procedure.Seat{Role: d.firstStarter(), Where: procedure.AtFiler}
+	if w.IsFiler() {
+		return procedure.Seat{Role: d.FirstStarter(), Where: procedure.AtFiler}
 	}
-	if n := d.findNaming(w.At); n != nil {
+	if n := d.FindNaming(w.At); n != nil {
 		w.Role = n.Role
 	}
 	return procedure.Seat{Role: w.Role, Where: procedure.AtTarget}
 }
 
-// isBuiltInPlace reports whether at is one of the built-in places (procedure.Where).
-func isBuiltInPlace(at string) bool {
+// IsBuiltInPlace reports whether at is one of the built-in places (procedure.Where).
+func IsBuiltInPlace(at string) bool {
 	return slices.Contains([]procedure.Where{
 		procedure.AtInitiator, procedure.AtDistrict, procedure.AtStreets, procedure.AtCommunities,
 	}, procedure.Where(at))
 }
 
-// findNaming returns the first Naming by which an answer assigns the case (派单) under the name as, or nil.
-func (d *Definition) findNaming(as string) *Naming {
+// FindNaming returns the first Naming by which an answer assigns the case (派单) under the name as, or nil.
+func (d *Definition) FindNaming(as string) *Naming {
 	for _, l := range d.Lines() {
 		if l.Ask == nil {
 			continue
@@ -313,8 +313,8 @@ func (d *Definition) findNaming(as string) *Naming {
 	return nil
 }
 
-// mayAskSeveral reports whether the assignee w can stand for more than one unit or person.
-func (d *Definition) mayAskSeveral(w Who) bool {
+// MayAskSeveral reports whether the assignee w can stand for more than one unit or person.
+func (d *Definition) MayAskSeveral(w Who) bool {
 	if w.Everyone || d.ChoosesPeople(w) {
 		return true
 	}
@@ -328,12 +328,12 @@ func (d *Definition) mayAskSeveral(w Who) bool {
 	return false
 }
 
-// isLater reports whether the line named stage comes after the line named than, and not in a parallel lane. ""
+// IsLater reports whether the line named stage comes after the line named than, and not in a parallel lane. ""
 // stands for the filing.
-func (d *Definition) isLater(stage, than string) bool {
+func (d *Definition) IsLater(stage, than string) bool {
 	lines := d.Lines()
 	at := func(name string) int { return slices.IndexFunc(lines, func(l *Line) bool { return l.Name == name }) }
-	return at(stage) > at(than) && !d.areParallel(stage, than)
+	return at(stage) > at(than) && !d.AreParallel(stage, than)
 }
 
 // Row returns the payload of the event with which an entry writes a row into its register: columns,
@@ -348,7 +348,7 @@ func (d *Definition) Row(e Entry) procedure.Registered {
 		KeyField: e.KeyField,
 	}
 
-	if d.recordsResidentData(e) { // as the privacy notice for residents says
+	if d.RecordsResidentData(e) { // as the privacy notice for residents says
 		row.Readers = procedure.ReadersCase
 	}
 	row.Columns = slicex.Map(e.Fields, func(name string) procedure.Column { return d.Field(name).toRegisterColumn() })
@@ -365,7 +365,7 @@ func (d *Definition) RequiredPost(f Field) procedure.Role {
 	for _, l := range d.Lines() {
 		at, within := f.Name, []*Line{l}
 		if l.Each != nil && l.Each.Of == f.Name {
-			at, within = Unit, flattenLines(l.Each.Do)
+			at, within = Unit, FlattenLines(l.Each.Do)
 		}
 		if asks := findFirst(within, func(l *Line) bool { return l.Ask != nil && l.Ask.Who.At == at }); asks != nil {
 			role := (*asks).Ask.Who.Role

@@ -52,8 +52,8 @@ type Band struct {
 // maxAge is the highest age that a form can have.
 const maxAge = 150
 
-// op returns the operation that computes a field, or "" if a user fills it in.
-func (f Field) op() Op {
+// Op returns the operation that computes a field, or "" if a user fills it in.
+func (f Field) Op() Op {
 	if f.Computed == nil {
 		return ""
 	}
@@ -62,24 +62,25 @@ func (f Field) op() Op {
 
 // ForStaff reports whether f counts a person's other cases. Residents must never see such a count: it
 // reveals who has applied.
-func (f Field) ForStaff() bool { return f.op() == OpCases }
+func (f Field) ForStaff() bool { return f.Op() == OpCases }
 
-func (f Field) isCapped() bool { return f.Computed != nil && f.Computed.AtMost != 0 }
+// IsCapped reports whether f is computed and has a cap.
+func (f Field) IsCapped() bool { return f.Computed != nil && f.Computed.AtMost != 0 }
 
-// bandTests returns the conditions of all bands of a computed field.
-func (f Field) bandTests() (all []Test) {
+// BandTests returns the conditions of all bands of a computed field.
+func (f Field) BandTests() (all []Test) {
 	if f.Computed != nil {
 		all = slicex.FlatMap(f.Computed.Bands, func(b Band) []Test { return b.When })
 	}
 	return all
 }
 
-// sources names the fields from which a field is computed.
-func (f Field) sources() []string {
+// Sources names the fields from which a field is computed.
+func (f Field) Sources() []string {
 	if f.Computed == nil {
 		return nil
 	}
-	return slices.DeleteFunc(slices.Concat(f.Computed.Of, namesIn(f.bandTests()...)), func(name string) bool {
+	return slices.DeleteFunc(slices.Concat(f.Computed.Of, NamesIn(f.BandTests()...)), func(name string) bool {
 		return name == FiledOn
 	})
 }
@@ -96,7 +97,7 @@ func (d *Definition) isComputedFromFiling(name string) bool {
 	following := map[string]bool{}
 	for _, f := range d.Form {
 		following[f.Name] = f.At == "" ||
-			slices.ContainsFunc(f.sources(), func(source string) bool { return following[source] })
+			slices.ContainsFunc(f.Sources(), func(source string) bool { return following[source] })
 	}
 	return following[name]
 }
@@ -104,30 +105,30 @@ func (d *Definition) isComputedFromFiling(name string) bool {
 // isCorrectableAt reports whether a correction (补正) can change the value that the named field had at the named line.
 // That holds for a field of the filing, and for one that is computed from the filing no later than that line.
 func (d *Definition) isCorrectableAt(name, line string) bool {
-	return d.isFiledField(name) || (d.isComputedFromFiling(name) && !d.isLater(d.Field(name).At, line))
+	return d.IsFiledField(name) || (d.isComputedFromFiling(name) && !d.IsLater(d.Field(name).At, line))
 }
 
-// isComputedAt reports whether a stage computes a field anew; the empty stage is the filing.
-func (d *Definition) isComputedAt(f Field, stage string) bool {
+// IsComputedAt reports whether a stage computes a field anew; the empty stage is the filing.
+func (d *Definition) IsComputedAt(f Field, stage string) bool {
 	s := d.Stage(stage)
 	follows := s != nil &&
-		((s.Corrects && d.isComputedFromFiling(f.Name)) || (!d.keepsFiledCount(f) && d.isUpdatedAt(f.Name, s)))
-	return f.Computed != nil && (f.At == stage || (follows && !d.isLater(f.At, stage)))
+		((s.Corrects && d.isComputedFromFiling(f.Name)) || (!d.keepsFiledCount(f) && d.IsUpdatedAt(f.Name, s)))
+	return f.Computed != nil && (f.At == stage || (follows && !d.IsLater(f.At, stage)))
 }
 
 // keepsFiledCount reports whether f is a count of earlier cases that is not computed again after an update. Since
 // format 7, such a count keeps the value that it had in the application.
-func (d *Definition) keepsFiledCount(f Field) bool { return f.op() == OpCases && d.Format >= format7 }
+func (d *Definition) keepsFiledCount(f Field) bool { return f.Op() == OpCases && d.Format >= format7 }
 
 // countsChoices reports whether f is the number of ticked choices of another field.
 func (d *Definition) countsChoices(f Field) bool {
-	return f.op() == OpCount && len(f.Computed.Of) > 0 &&
+	return f.Op() == OpCount && len(f.Computed.Of) > 0 &&
 		cmp.Or(d.Field(f.Computed.Of[0]), &Field{}).Type == procedure.FieldChoices
 }
 
-// countDays returns the number of days from the day number first to last, both included. It is below 1 if
+// CountDays returns the number of days from the day number first to last, both included. It is below 1 if
 // last is the earlier.
-func countDays(first, last int64) int64 { return last - first + 1 }
+func CountDays(first, last int64) int64 { return last - first + 1 }
 
 // decimals returns how many of the last digits of the field's stored integer are decimal places: 2 for money, and
 // otherwise f.Places.
@@ -152,13 +153,13 @@ func mulDiv(a, b, c int64) (n int64, exact bool) {
 	return int64(min(quotient, overflow)), rest == 0   //nolint:gosec // it is at most overflow
 }
 
-// capResult returns the result n of an operation, or AtMost if that is set and lower.
-func (c *Computed) capResult(n int64) int64 { return min(n, cmp.Or(c.AtMost, n)) }
+// CapResult returns the result n of an operation, or AtMost if that is set and lower.
+func (c *Computed) CapResult(n int64) int64 { return min(n, cmp.Or(c.AtMost, n)) }
 
-// arithmeticFunc returns the function that computes f from its operands: a sum, a difference (never below 0), a product
+// ArithmeticFunc returns the function that computes f from its operands: a sum, a difference (never below 0), a product
 // or a quotient. exact is false if the result was rounded down. A divisor must not be 0.
-func (d *Definition) arithmeticFunc(f Field) func(of []int64) (n int64, exact bool) {
-	switch f.op() {
+func (d *Definition) ArithmeticFunc(f Field) func(of []int64) (n int64, exact bool) {
+	switch f.Op() {
 	case OpSum:
 		return func(of []int64) (sum int64, exact bool) {
 			for _, n := range of {
@@ -172,20 +173,20 @@ func (d *Definition) arithmeticFunc(f Field) func(of []int64) (n int64, exact bo
 
 	a, b := d.Field(f.Computed.Of[0]).decimals(), d.Field(f.Computed.Of[1]).decimals()
 	shift := f.decimals() - a - b
-	if f.op() == OpQuotient {
+	if f.Op() == OpQuotient {
 		shift = f.decimals() - a + b
 	}
 
 	up, down := int64(math.Pow10(max(shift, 0))), int64(math.Pow10(max(-shift, 0)))
-	if f.op() == OpQuotient {
+	if f.Op() == OpQuotient {
 		return func(of []int64) (int64, bool) { return mulDiv(of[0], up, of[1]*down) }
 	}
 	return func(of []int64) (int64, bool) { return mulDiv(of[0], of[1]*up, down) }
 }
 
-// age returns the full years from born to on, or -1 before the birth. In common years a birthday on 29 February
+// AgeOn returns the full years from born to on, or -1 before the birth. In common years a birthday on 29 February
 // falls on the 28th.
-func age(born, on calendar.Date) int64 {
+func AgeOn(born, on calendar.Date) int64 {
 	years := on.Year - born.Year
 	if on.Before(born.AddMonths(12 * years)) {
 		years--
@@ -193,37 +194,20 @@ func age(born, on calendar.Date) int64 {
 	return int64(max(years, -1))
 }
 
-// toGap converts the period to a Gap of the same length, which can be added to a date without a calendar.
-func (p Period) toGap() Gap { return Gap{N: p.N, Unit: p.Unit} }
+// ToGap converts the period to a Gap of the same length, which can be added to a date without a calendar.
+func (p Period) ToGap() Gap { return Gap{N: p.N, Unit: p.Unit} }
 
-// matchingBand returns the index of the first band whose tests hold, or -1.
-func (c *Computed) matchingBand(values Values) int {
+// MatchingBand returns the index of the first band whose tests hold, or -1.
+func (c *Computed) MatchingBand(values Values) int {
 	return slices.IndexFunc(c.Bands, func(b Band) bool { return values.Hold(b.When) })
 }
 
-// withSources returns names plus the fields from which they are computed, directly or indirectly.
-func (d *Definition) withSources(names []string) []string {
+// WithSources returns names plus the fields from which they are computed, directly or indirectly.
+func (d *Definition) WithSources(names []string) []string {
 	for _, f := range slices.Backward(d.Form) {
 		if slices.Contains(names, f.Name) {
-			names = slices.Concat(names, f.sources())
+			names = slices.Concat(names, f.Sources())
 		}
 	}
 	return names
-}
-
-// translateComputed returns a copy of c, or nil for nil, in which a template's field names are replaced by those in
-// the district's copy.
-func (names counterparts) translateComputed(c *Computed) *Computed {
-	if c == nil {
-		return nil
-	}
-	own := *c
-	own.Of, own.Bands = nil, nil
-	for _, name := range c.Of {
-		own.Of = append(own.Of, names[name])
-	}
-	for _, b := range c.Bands {
-		own.Bands = append(own.Bands, Band{names.translateTests(b.When), b.Value})
-	}
-	return &own
 }

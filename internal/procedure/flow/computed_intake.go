@@ -21,7 +21,7 @@ import (
 
 // computedState holds what the validation of a form has found about computed fields and identity numbers.
 type computedState struct {
-	derived map[string]any // the computed values by field; a nil value empties the field
+	Derived map[string]any // the computed values by field; a nil value empties the field
 	unknown []string       // computed fields that have an invalid source
 	persons []claims.PersonSeen
 	cases   map[string][]claims.PersonCase // keyed by identity number
@@ -34,23 +34,23 @@ type computedValue struct {
 	why     string // why the value is missing although its sources are filled in
 }
 
-// computeField adds the value of a computed field to r.values and r.derived, with a finding if it cannot be computed or
+// ComputeField adds the value of a computed field to r.values and r.derived, with a finding if it cannot be computed or
 // is out of bounds. A stage that changes none of the field's sources keeps the stored value.
-func (r *formReader) computeField(ctx context.Context, f Field, form map[string]json.RawMessage) (err error) {
-	d, o := r.Definition, computedValue{n: missing}
-	anew := d.isComputedAt(f, r.who.Stage)
+func (r *FormReader) ComputeField(ctx context.Context, f Field, form map[string]json.RawMessage) (err error) {
+	d, o := r.Definition, computedValue{n: NoNumber}
+	anew := d.IsComputedAt(f, r.who.Stage)
 	wrong := func(name string) bool {
-		return slices.Contains(r.unknown, name) || slices.ContainsFunc(r.findings, func(found procedure.Finding) bool {
+		return slices.Contains(r.unknown, name) || slices.ContainsFunc(r.Findings, func(found procedure.Finding) bool {
 			return found.Level == procedure.Block && (found.Field == name || strings.HasPrefix(found.Field, name+"."))
 		})
 	}
 
 	stored, _ := f.parseValue(form[f.Name])
 	switch {
-	case d.isAskedLater(f, r.who.Stage) || !r.values.Hold(f.When):
+	case d.isAskedLater(f, r.who.Stage) || !r.Values.Hold(f.When):
 	case !anew:
-		o.n = stored.number()
-	case slices.ContainsFunc(f.sources(), wrong):
+		o.n = stored.Number()
+	case slices.ContainsFunc(f.Sources(), wrong):
 		r.unknown = append(r.unknown, f.Name)
 	default:
 		if o, err = r.evaluate(ctx, f, form); err != nil {
@@ -58,18 +58,18 @@ func (r *formReader) computeField(ctx context.Context, f Field, form map[string]
 		}
 	}
 
-	r.derived[f.Name] = nil
-	if o.n == missing {
+	r.Derived[f.Name] = nil
+	if o.n == NoNumber {
 		if o.why != "" && !f.Optional {
 			r.addError("form.computed", f, "无法计算「%s」：%s", f.Title, o.why)
 		}
 		return nil
 	}
 
-	v := f.valueOfNumber(o.n)
-	r.values, r.derived[f.Name] = append(r.values, v), o.n
+	v := f.ValueOfNumber(o.n)
+	r.Values, r.Derived[f.Name] = append(r.Values, v), o.n
 	if f.Type == procedure.FieldDate {
-		r.derived[f.Name] = v.Is
+		r.Derived[f.Name] = v.Is
 	}
 	if anew {
 		r.checkComputedValue(f, o)
@@ -80,13 +80,13 @@ func (r *formReader) computeField(ctx context.Context, f Field, form map[string]
 
 // checkComputedValue adds a finding that shows the value o, and blocks a value out of bounds. It skips a
 // resident's count of cases.
-func (r *formReader) checkComputedValue(f Field, o computedValue) {
-	shown := f.formatValue(o.n)
+func (r *FormReader) checkComputedValue(f Field, o computedValue) {
+	shown := f.FormatValue(o.n)
 	if f.ForStaff() && r.who.Actor.Role == procedure.Resident { // the checker allows it no bounds
 		return
 	}
 	if o.n >= overflow {
-		r.addError("computed.range", f, "「%s」不得超过 %s，按所填内容计算已超出", f.Title, f.formatValue(f.limit()))
+		r.addError("computed.range", f, "「%s」不得超过 %s，按所填内容计算已超出", f.Title, f.FormatValue(f.Limit()))
 		return
 	}
 
@@ -102,110 +102,110 @@ func (r *formReader) checkComputedValue(f Field, o computedValue) {
 		found.Level = procedure.Warn
 	}
 
-	r.findings = append(r.findings, found)
-	least, most := f.valueRange()
-	switch bound := r.values.Get(f.Within).number(); {
+	r.Findings = append(r.Findings, found)
+	least, most := f.ValueRange()
+	switch bound := r.Values.Get(f.Within).Number(); {
 	case f.Type == procedure.FieldDate:
 	case o.n < least:
-		r.addError("computed.range", f, "「%s」须达到 %s，按所填内容计算为 %s", f.Title, f.formatValue(least), shown)
+		r.addError("computed.range", f, "「%s」须达到 %s，按所填内容计算为 %s", f.Title, f.FormatValue(least), shown)
 	case o.n > most && f.ForStaff():
 		r.addError("computed.range", f, "同一人已办理或正在办理，不得重复申请：「%s」为 %s", f.Title, shown)
-	case o.n > most && f.op() == OpAge && r.Definition.isUpdatedAt(f.Name, r.Definition.Stage(r.who.Stage)):
+	case o.n > most && f.Op() == OpAge && r.Definition.IsUpdatedAt(f.Name, r.Definition.Stage(r.who.Stage)):
 		// The person has grown past the age limit since the filing. This only warns, because nobody
 		// can enter another age.
-		r.findings = append(r.findings, procedure.Finding{
+		r.Findings = append(r.Findings, procedure.Finding{
 			Level: procedure.Warn,
 			Code:  "computed.outgrown",
 			Field: f.Name,
 			Message: fmt.Sprintf("「%s」当前为 %s，已超过申请时的上限 %s，请核对是否仍符合条件",
-				f.Title, shown, f.formatValue(most)),
+				f.Title, shown, f.FormatValue(most)),
 		})
 	case o.n > most:
-		r.addError("computed.range", f, "「%s」不得超过 %s，按所填内容计算为 %s", f.Title, f.formatValue(most), shown)
-	case bound != missing && o.n > bound:
+		r.addError("computed.range", f, "「%s」不得超过 %s，按所填内容计算为 %s", f.Title, f.FormatValue(most), shown)
+	case bound != NoNumber && o.n > bound:
 		r.addError("computed.range", f, "「%s」不得多于%s，按所填内容计算为 %s",
-			f.Title, r.Definition.displayName(f.Within), shown)
+			f.Title, r.Definition.DisplayName(f.Within), shown)
 	}
 }
 
-// formatValue formats a value for display, with the unit of an age or of a count of cases.
-func (f Field) formatValue(n int64) string {
+// FormatValue formats a value for display, with the unit of an age or of a count of cases.
+func (f Field) FormatValue(n int64) string {
 	if f.Type == procedure.FieldDate {
 		return solver.DayOf(n).Long()
 	}
-	return f.formatNumber(n) +
-		textIf(f.Unit == "", map[Op]string{OpAge: " 周岁", OpDays: " 天", OpCases: " 件"}[f.op()])
+	return f.FormatNumber(n) +
+		textIf(f.Unit == "", map[Op]string{OpAge: " 周岁", OpDays: " 天", OpCases: " 件"}[f.Op()])
 }
 
 // evaluate computes f from the values read so far, or gives the constant missing. A count of cases loads
 // the person's cases.
-func (r *formReader) evaluate(ctx context.Context, f Field, form map[string]json.RawMessage) (computedValue, error) {
+func (r *FormReader) evaluate(ctx context.Context, f Field, form map[string]json.RawMessage) (computedValue, error) {
 	d, c := r.Definition, f.Computed
 	if c.Op != OpCases && c.Op != OpAge {
-		return d.calculate(f, r.values), nil
+		return d.calculate(f, r.Values), nil
 	}
 
-	source := r.values.Get(c.Of[0])
+	source := r.Values.Get(c.Of[0])
 	switch {
 	case source.Is == "":
-		return computedValue{n: missing}, nil
+		return computedValue{n: NoNumber}, nil
 	case c.Op == OpCases:
 		return r.countCases(ctx, f, form[f.Name])
 	}
 
 	born, card := source.Born()
 	if !card {
-		born = solver.DayOf(source.number())
+		born = solver.DayOf(source.Number())
 	}
-	on := solver.DayOf(r.values.Get(FiledOn).number())
-	if d.isUpdatedAt(f.Name, d.Stage(r.who.Stage)) {
+	on := solver.DayOf(r.Values.Get(FiledOn).Number())
+	if d.IsUpdatedAt(f.Name, d.Stage(r.who.Stage)) {
 		on = r.today
 	}
-	if n := age(born, on); n >= 0 {
+	if n := AgeOn(born, on); n >= 0 {
 		return computedValue{n: n}, nil
 	}
-	return computedValue{n: missing, why: d.displayName(c.Of[0]) + "晚于发起当天"}, nil
+	return computedValue{n: NoNumber, why: d.DisplayName(c.Of[0]) + "晚于发起当天"}, nil
 }
 
 // calculate is evaluate for a field that depends on the values alone: any but an age and a count of cases.
 func (d *Definition) calculate(f Field, values Values) computedValue {
 	c := f.Computed
-	of := slicex.Map(c.Of, func(name string) int64 { return values.Get(name).number() })
+	of := slicex.Map(c.Of, func(name string) int64 { return values.Get(name).Number() })
 	switch {
 	case c.Op == OpBands:
-		if i := c.matchingBand(values); i >= 0 {
+		if i := c.MatchingBand(values); i >= 0 {
 			return computedValue{n: c.Bands[i].Value}
 		}
-		return computedValue{n: missing, why: "不符合任何分档条件"}
+		return computedValue{n: NoNumber, why: "不符合任何分档条件"}
 	case c.Op == OpCount:
 		return computedValue{n: int64(len(values.Get(c.Of[0]).Rows) + len(values.Get(c.Of[0]).Chosen))}
 	case c.Column != "":
 		return computedValue{n: values.Get(c.Of[0]).Sum(c.Column)}
 	case c.Op == OpSum:
-		of = slices.DeleteFunc(of, func(n int64) bool { return n == missing })
+		of = slices.DeleteFunc(of, func(n int64) bool { return n == NoNumber })
 	case values.Get(c.Of[0]).Is == "":
-		return computedValue{n: missing}
+		return computedValue{n: NoNumber}
 	case c.Op == OpAfter:
-		return computedValue{n: solver.DayNumber(c.Period.toGap().addTo(solver.DayOf(of[0])))}
-	case of[1] == missing:
-		return computedValue{n: missing}
+		return computedValue{n: solver.DayNumber(c.Period.ToGap().AddTo(solver.DayOf(of[0])))}
+	case of[1] == NoNumber:
+		return computedValue{n: NoNumber}
 	case c.Op == OpDays && of[1] < of[0]:
-		return computedValue{n: missing, why: d.displayName(c.Of[1]) + "早于" + d.displayName(c.Of[0])}
+		return computedValue{n: NoNumber, why: d.DisplayName(c.Of[1]) + "早于" + d.DisplayName(c.Of[0])}
 	case c.Op == OpDays:
-		return computedValue{n: countDays(of[0], of[1])}
+		return computedValue{n: CountDays(of[0], of[1])}
 	case c.Op == OpQuotient && of[1] == 0:
-		return computedValue{n: missing, why: d.displayName(c.Of[1]) + "为 0"}
+		return computedValue{n: NoNumber, why: d.DisplayName(c.Of[1]) + "为 0"}
 	}
 
-	n, exact := d.arithmeticFunc(f)(of)
-	return computedValue{n: c.capResult(n), rounded: !exact && c.capResult(n) == n}
+	n, exact := d.ArithmeticFunc(f)(of)
+	return computedValue{n: c.CapResult(n), rounded: !exact && c.CapResult(n) == n}
 }
 
 var errNoPersons = errors.New("the intake cannot look up the cases of a person")
 
 // loadCasesOf returns this procedure's cases of the person with this identity number, cached for this validation. It
 // records the number in r.persons, so that the store can detect a concurrent filing for the same person.
-func (r *formReader) loadCasesOf(ctx context.Context, number string) ([]claims.PersonCase, error) {
+func (r *FormReader) loadCasesOf(ctx context.Context, number string) ([]claims.PersonCase, error) {
 	if found, known := r.cases[number]; known {
 		return found, nil
 	}
@@ -263,13 +263,13 @@ func appendNewCases(all, more []claims.PersonCase) []claims.PersonCase {
 // collectPersons loads the cases of each identity number that the stage writes, and returns all numbers looked up so
 // far. The store indexes every number, because a later version of the definition may count cases by it. An intake
 // without such lookups loads none.
-func (r *formReader) collectPersons(ctx context.Context) ([]claims.PersonSeen, error) {
+func (r *FormReader) collectPersons(ctx context.Context) ([]claims.PersonSeen, error) {
 	s := r.Definition.Stage(r.who.Stage)
 	for _, f := range r.Definition.Form {
-		if f.Type != procedure.FieldID || (f.At != r.who.Stage && (f.At != "" || !s.Corrects) && !s.rewrites(f.Name)) {
+		if f.Type != procedure.FieldID || (f.At != r.who.Stage && (f.At != "" || !s.Corrects) && !s.Rewrites(f.Name)) {
 			continue
 		}
-		_, err := loadCasesOfAll(ctx, r.Definition.listNumbers(f.Name, r.values), r.loadCasesOf)
+		_, err := loadCasesOfAll(ctx, r.Definition.listNumbers(f.Name, r.Values), r.loadCasesOf)
 		if err != nil && !errors.Is(err, errNoPersons) {
 			return nil, err
 		}
@@ -280,8 +280,8 @@ func (r *formReader) collectPersons(ctx context.Context) ([]claims.PersonSeen, e
 // countCases counts the same person's other cases for the field f. stored is f's previous value. If a revision keeps
 // the person and the choices, the result is at most stored, because the cases that were filed later have already
 // counted this one. An entry that a correction checks again then keeps stored, as its form does.
-func (r *formReader) countCases(ctx context.Context, f Field, stored json.RawMessage) (computedValue, error) {
-	all, err := loadCasesOfAll(ctx, r.Definition.listNumbers(f.Computed.Of[0], r.values), r.loadCasesOf)
+func (r *FormReader) countCases(ctx context.Context, f Field, stored json.RawMessage) (computedValue, error) {
+	all, err := loadCasesOfAll(ctx, r.Definition.listNumbers(f.Computed.Of[0], r.Values), r.loadCasesOf)
 	if err != nil {
 		return computedValue{}, err
 	}
@@ -291,14 +291,14 @@ func (r *formReader) countCases(ctx context.Context, f Field, stored json.RawMes
 		return isCorrected || c.Number == r.who.Case
 	})
 
-	n := int64(len(r.Definition.selectCountedCases(f, r.values, cmp.Or(own, &claims.PersonCase{}).Number, all)))
+	n := int64(len(r.Definition.selectCountedCases(f, r.Values, cmp.Or(own, &claims.PersonCase{}).Number, all)))
 	was, _ := f.parseValue(stored)
 	switch {
-	case own == nil || was.Is == "" || !r.Definition.hasSamePersonAndChoices(f, r.values, own.Forms[0], true):
+	case own == nil || was.Is == "" || !r.Definition.hasSamePersonAndChoices(f, r.Values, own.Forms[0], true):
 	case procedure.IsPast(ctx):
-		n = was.number()
+		n = was.Number()
 	default:
-		n = min(n, was.number())
+		n = min(n, was.Number())
 	}
 
 	return computedValue{n: n}, nil
@@ -309,12 +309,12 @@ func (r *formReader) countCases(ctx context.Context, f Field, stored json.RawMes
 func (d *Definition) selectCountedCases(
 	f Field, values Values, own string, all []claims.PersonCase,
 ) []claims.PersonCase {
-	filed, c := solver.DayOf(values.Get(FiledOn).number()), f.Computed
+	filed, c := solver.DayOf(values.Get(FiledOn).Number()), f.Computed
 	return slices.DeleteFunc(slices.Clone(all), func(other claims.PersonCase) bool {
 		day := calendar.DateOf(other.Filed)
 		apart := (c.SameYear && day.Year != filed.Year) ||
 			(c.Period != nil &&
-				!(filed.Before(c.Period.toGap().addTo(day)) && day.Before(c.Period.toGap().addTo(filed))))
+				!(filed.Before(c.Period.ToGap().AddTo(day)) && day.Before(c.Period.ToGap().AddTo(filed))))
 		return other.Number == own || apart ||
 			!slices.ContainsFunc(other.Forms, func(form json.RawMessage) bool {
 				return d.hasSamePersonAndChoices(f, values, form, false)

@@ -113,9 +113,9 @@ func TestEveryOperation(t *testing.T) {
 			`{"cause":"重病"}`: "不符合任何分档条件",
 		},
 	} {
-		in := computingX(t, field).Intake(district{})
+		in := computingX(t, field).Intake(SampleDistrict{})
 		for form, want := range forms {
-			got := told(t, in, form, procedure.Filer{}, friday)
+			got := told(t, in, form, procedure.Filer{}, Friday)
 			if (want == "") != (got == "") || !strings.HasSuffix(got, want) {
 				t.Errorf("%s with %s: %q, want %q", field, form, got, want)
 			}
@@ -133,7 +133,7 @@ func TestABandInYuanIsRefusedWithItsValueInFen(t *testing.T) {
 
 func TestAnAgeRisesAtMidnightInChina(t *testing.T) {
 	t.Parallel()
-	in := computingX(t, "type: number, computed: {op: age, of: [card]}").Intake(district{})
+	in := computingX(t, "type: number, computed: {op: age, of: [card]}").Intake(SampleDistrict{})
 	age := func(card, utc string, who procedure.Filer) string {
 		now, err := time.Parse(time.DateTime, utc)
 		require.NoError(t, err)
@@ -144,13 +144,13 @@ func TestAnAgeRisesAtMidnightInChina(t *testing.T) {
 	require.Contains(t, age(cardOf(1948, 2, 29), "2027-02-27 04:00:00", procedure.Filer{}), "78 周岁")
 	require.Contains(t, age(cardOf(1948, 2, 29), "2027-02-28 04:00:00", procedure.Filer{}), "79 周岁")
 	require.Contains(t, age(cardOf(1948, 2, 29), "2028-02-28 04:00:00", procedure.Filer{}), "79 周岁")
-	require.Contains(t, age(cardOf(1946, 11, 21), "2026-12-01 04:00:00", procedure.Filer{Stage: "mend", Filed: friday}),
+	require.Contains(t, age(cardOf(1946, 11, 21), "2026-12-01 04:00:00", procedure.Filer{Stage: "mend", Filed: Friday}),
 		"79 周岁", "a correction keeps the day")
 }
 
 // earlierCases is a district in which everybody has the same cases.
 type earlierCases struct {
-	district
+	District
 	cases []claims.PersonCase
 }
 
@@ -168,9 +168,9 @@ func TestCasesAreCountedByPersonCauseAndTime(t *testing.T) {
 	}{
 		{time.Date(2025, 12, 31, 15, 0, 0, 0, time.UTC), form(card, "重病")},
 		{time.Date(2025, 12, 31, 16, 0, 0, 0, time.UTC), form(card, "重病")}, // 1 January in China
-		{friday.AddDate(-1, 0, 0), form(card, "重病")},
-		{friday, form(card, "火灾")},
-		{friday, form(cardOf(1950, 1, 2), "重病")}, // the number was corrected since
+		{Friday.AddDate(-1, 0, 0), form(card, "重病")},
+		{Friday, form(card, "火灾")},
+		{Friday, form(cardOf(1950, 1, 2), "重病")}, // the number was corrected since
 	} {
 		reads.cases = append(reads.cases, claims.PersonCase{
 			Number: fmt.Sprint(i),
@@ -186,8 +186,8 @@ func TestCasesAreCountedByPersonCauseAndTime(t *testing.T) {
 		"of: [card, cause], period: {n: 1, unit: year}": "2 件",
 	} {
 		in := computingX(t, "type: number, computed: {op: cases, "+how+"}").Intake(reads)
-		require.Contains(t, told(t, in, form(card, "重病"), procedure.Filer{}, friday), want, how)
-		require.Empty(t, told(t, in, form(card, "重病"), procedure.Filer{Actor: procedure.ResidentOf("0101")}, friday),
+		require.Contains(t, told(t, in, form(card, "重病"), procedure.Filer{}, Friday), want, how)
+		require.Empty(t, told(t, in, form(card, "重病"), procedure.Filer{Actor: procedure.ResidentOf("0101")}, Friday),
 			"a resident is not told")
 	}
 }
@@ -202,7 +202,7 @@ func TestAHouseholdIsCountedByEachOfItsMembers(t *testing.T) {
 	require.NoError(t, err)
 
 	reads := earlierCases{
-		cases: []claims.PersonCase{{Number: "1", Filed: friday, Forms: []json.RawMessage{form(1, 2)}}},
+		cases: []claims.PersonCase{{Number: "1", Filed: Friday, Forms: []json.RawMessage{form(1, 2)}}},
 	}
 	for filed, want := range map[string]int{
 		string(form(2, 3)): 1,
@@ -210,7 +210,7 @@ func TestAHouseholdIsCountedByEachOfItsMembers(t *testing.T) {
 		string(form(2, 1)): 1,
 		string(form(3, 4)): 0,
 	} {
-		counted, err := p.CountedCases(t.Context(), reads, "2", []byte(filed), friday)
+		counted, err := p.CountedCases(t.Context(), reads, "2", []byte(filed), Friday)
 		require.NoError(t, err)
 		require.Len(t, counted, want, filed)
 	}
@@ -226,10 +226,10 @@ func TestACorrectionThatChangesAComputedSumGoesBackToWhoAgreedToIt(t *testing.T)
 	require.NoError(t, err)
 	stored := `{"area":%d,"rate":100,"x":100}`
 	require.Contains(t,
-		told(t, p.Intake(district{}), fmt.Sprintf(stored, 300), procedure.Filer{Stage: "mend"}, friday), "3.00 元")
+		told(t, p.Intake(SampleDistrict{}), fmt.Sprintf(stored, 300), procedure.Filer{Stage: "mend"}, Friday), "3.00 元")
 
 	resumesAt := func(corrected int64) string {
-		sum := func(fen int64) Values { return Values{d.Field("x").valueOfNumber(fen)} }
+		sum := func(fen int64) Values { return Values{d.Field("x").ValueOfNumber(fen)} }
 		w, _ := d.Advance(Walk{}, d.Order, Result{Answer: procedure.Agree}, nil, Change{Form: sum(100), Filled: true})
 		w, _ = d.Advance(w, d.Order, Result{Answer: procedure.Supplement}, sum(100), Change{Form: sum(100)})
 		w, _ = d.Advance(w, d.Order, Result{Answer: procedure.Submit}, sum(100),

@@ -12,7 +12,7 @@ func TestComputedFieldsAreProvenAndReplaceWhatWasSent(t *testing.T) {
 	t.Parallel()
 	const number, money = procedure.FieldNumber, procedure.FieldMoney
 	made := func(bands ...Band) *Definition {
-		return withFields(
+		return WithFields(
 			Field{
 				Name:    "members",
 				Type:    procedure.FieldRows,
@@ -26,17 +26,17 @@ func TestComputedFieldsAreProvenAndReplaceWhatWasSent(t *testing.T) {
 			Field{Name: "grant", Type: money, Computed: &Computed{Op: OpBands, Bands: bands}},
 		)
 	}
-	old, rest := Band{[]Test{reaches("age", 85)}, 20_000}, Band{Value: 10_000}
-	d := made(old, rest).askIf("x", reaches("grant", 20_000), not(reaches("share", 100_000)))
+	old, rest := Band{[]Test{Reaches("age", 85)}, 20_000}, Band{Value: 10_000}
+	d := AskIf(made(old, rest), "x", Reaches("grant", 20_000), Not(Reaches("share", 100_000)))
 	require.Empty(t, Check(d).Flaws)
-	require.Equal(t, []string{"computed.band grant"}, codes(Check(made(rest, old)).Flaws))
+	require.Equal(t, []string{"computed.band grant"}, Codes(Check(made(rest, old)).Flaws))
 	require.Equal(t, []string{"order.unreachable x"},
-		codes(Check(made(old, rest).askIf("x", reaches("grant", 20_000), not(reaches("age", 85)))).Flaws))
+		Codes(Check(AskIf(made(old, rest), "x", Reaches("grant", 20_000), Not(Reaches("age", 85)))).Flaws))
 
 	p, err := Publish(d.Text(), "XW", "xw-own", 1)
 	require.NoError(t, err)
-	check, err := p.Intake(district{}).Check(t.Context(),
-		[]byte(`{"members":[{"pay":100},{"pay":99}],"born":"1946-11-21","share":1}`), procedure.Filer{}, friday)
+	check, err := p.Intake(SampleDistrict{}).Check(t.Context(),
+		[]byte(`{"members":[{"pay":100},{"pay":99}],"born":"1946-11-21","share":1}`), procedure.Filer{}, Friday)
 	require.NoError(t, err)
 	require.Equal(t, map[string]any{
 		"income": int64(199),
@@ -57,14 +57,14 @@ func TestAComputationCanBeCapped(t *testing.T) {
 		Computed: &Computed{Op: OpSum, Of: []string{"cost"}, AtMost: 500},
 	}
 
-	d := withFields(Field{Name: "cost", Title: "费用", Type: procedure.FieldNumber}, capped)
+	d := WithFields(Field{Name: "cost", Title: "费用", Type: procedure.FieldNumber}, capped)
 	for cost, paid := range map[int64]int64{499: 499, 500: 500, 501: 500} {
-		stored, _ := accepted(t, d, Values{d.Field("cost").valueOfNumber(cost)}, "")
-		require.Equal(t, paid, stored.Get("paid").number())
+		stored, _ := Accepted(t, d, Values{d.Field("cost").ValueOfNumber(cost)}, "")
+		require.Equal(t, paid, stored.Get("paid").Number())
 	}
 
 	require.Equal(t, "「cost」，封顶值为 500", d.describeComputed(capped))
-	require.Contains(t, codes(Check(d.askIf("large", reaches("paid", 501))).Flaws), "order.unreachable large")
+	require.Contains(t, Codes(Check(AskIf(d, "large", Reaches("paid", 501))).Flaws), "order.unreachable large")
 	capped.Computed.AtMost = -1
 	require.Equal(t, "computed.kind", Check(d).Flaws[0].Code)
 }

@@ -35,17 +35,17 @@ func (d *Definition) describeComputed(field Field) string {
 		if i >= len(c.Of) {
 			return "「？」"
 		}
-		return d.fieldDisplayName(c.Of[i])
+		return d.FieldDisplayName(c.Of[i])
 	}
 
 	const rounding = "，尾数舍去，不进位"
-	capped := textIf(field.isCapped(), "，封顶值为 "+field.formatValue(c.AtMost))
+	capped := textIf(field.IsCapped(), "，封顶值为 "+field.FormatValue(c.AtMost))
 	switch c.Op {
 	case OpSum:
-		if column := d.summedColumn(c); column != nil {
+		if column := d.SummedColumn(c); column != nil {
 			return of(0) + "中各行「" + column.Title + "」的合计"
 		}
-		return strings.ReplaceAll(joinWords(c.Of, d.fieldDisplayName), "」、「", "」加「") + capped
+		return strings.ReplaceAll(joinWords(c.Of, d.FieldDisplayName), "」、「", "」加「") + capped
 	case OpCount:
 		if d.countsChoices(field) {
 			return of(0) + "的已选项数"
@@ -56,18 +56,18 @@ func (d *Definition) describeComputed(field Field) string {
 	case OpDifference:
 		return of(0) + "减" + of(1) + "，差为负数时按 0 计算" + capped
 	case OpProduct:
-		return of(0) + "乘以" + of(1) + textIf(d.mayRound(field), rounding) + capped
+		return of(0) + "乘以" + of(1) + textIf(d.MayRound(field), rounding) + capped
 	case OpQuotient:
 		return of(0) + "除以" + of(1) + rounding + capped
 	case OpAge:
-		return "按" + of(0) + "计算至发起当天的周岁" + textIf(d.isUpdatable(field.Name), "，更新时计算至更新当日")
+		return "按" + of(0) + "计算至发起当天的周岁" + textIf(d.IsUpdatable(field.Name), "，更新时计算至更新当日")
 	case OpAfter:
 		return of(0) + "之后满 " + cmp.Or(c.Period, &Period{}).Length().String() + "的日期"
 	case OpCases:
 		words := "同一" + of(0) + textIf(d.isListedInTable(c.Of), "（含表中同户人员）") +
-			"在全区的其他在办及已通过办件" + textIf(d.recordsPayment(), "（已付款的，不论结果均计入）")
+			"在全区的其他在办及已通过办件" + textIf(d.RecordsPayment(), "（已付款的，不论结果均计入）")
 		if len(c.Of) > 1 {
-			words += "，仅统计" + joinWords(c.Of[1:], d.fieldDisplayName) + "相同的"
+			words += "，仅统计" + joinWords(c.Of[1:], d.FieldDisplayName) + "相同的"
 		}
 		if c.Period != nil {
 			words += "，仅统计 " + c.Period.Length().String() + "内发起的"
@@ -77,27 +77,27 @@ func (d *Definition) describeComputed(field Field) string {
 
 	var bands []string
 	for _, b := range c.Bands {
-		lead := cmp.Or(textIf(len(b.When) > 0, d.describeTests(b.When)+"的"),
+		lead := cmp.Or(textIf(len(b.When) > 0, d.DescribeTests(b.When)+"的"),
 			textIf(len(c.Bands) > 1, "其他"), "固定为")
-		bands = append(bands, lead+" "+field.formatValue(b.Value))
+		bands = append(bands, lead+" "+field.FormatValue(b.Value))
 	}
 
 	return strings.Join(bands, "；否则，")
 }
 
-// summedColumn returns the table column that c adds up, or nil.
-func (d *Definition) summedColumn(c *Computed) *Field {
+// SummedColumn returns the table column that c adds up, or nil.
+func (d *Definition) SummedColumn(c *Computed) *Field {
 	if len(c.Of) != 1 || d.Field(c.Of[0]) == nil {
 		return nil
 	}
 	return d.Field(c.Of[0]).Column(c.Column)
 }
 
-// mayRound reports whether computing f can drop a remainder: it is a quotient, or a product with fewer places
+// MayRound reports whether computing f can drop a remainder: it is a quotient, or a product with fewer places
 // than its factors.
-func (d *Definition) mayRound(f Field) bool {
-	places := slicex.Sum(f.sources(), func(name string) int { return cmp.Or(d.Field(name), &Field{}).decimals() })
-	return f.op() == OpQuotient || (f.op() == OpProduct && places > f.decimals())
+func (d *Definition) MayRound(f Field) bool {
+	places := slicex.Sum(f.Sources(), func(name string) int { return cmp.Or(d.Field(name), &Field{}).decimals() })
+	return f.Op() == OpQuotient || (f.Op() == OpProduct && places > f.decimals())
 }
 
 // addComputedHints sets the layout hints "computed" (each computed field's description) and "counts" (CountsCases), if

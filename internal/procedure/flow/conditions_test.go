@@ -25,7 +25,7 @@ func or(t Test, alternatives ...Test) Test {
 var urgent = Test{Of: "urgent", Is: []string{Yes}}
 
 func allowance() *Definition {
-	return withFields(
+	return WithFields(
 		Field{Name: "born", Type: procedure.FieldDate},
 		Field{Name: "from", Type: procedure.FieldDate, Ahead: &Period{N: 3, Unit: calendar.Day}},
 		Field{Name: "to", Type: procedure.FieldDate, Within: "from", At: "review"},
@@ -44,25 +44,25 @@ func TestNewConditionsHoldAndRead(t *testing.T) {
 		name, holds, fails string
 	}{
 		{over, "「sum」超过 2,000.00 元", "sum", "200001", "200000"},
-		{not(over), "「sum」不超过 2,000.00 元（含）", "sum", "200000", "200001"},
+		{Not(over), "「sum」不超过 2,000.00 元（含）", "sum", "200000", "200001"},
 		{aged(80), "「born」早于发起当天满 80 年", "born", "1946-02-28", "1946-03-01"},
 		{aged(82), "「born」早于发起当天满 82 年", "born", "1944-02-29", ""},
-		{not(after(1, calendar.Month)), "「to」晚于「from」不满 1 个月", "to", "2026-04-29", "2026-04-30"},
+		{Not(after(1, calendar.Month)), "「to」晚于「from」不满 1 个月", "to", "2026-04-29", "2026-04-30"},
 		{after(1, calendar.Day), "「to」晚于「from」", "to", "2026-04-01", "2026-03-31"},
-		{or(urgent, not(over)), "「urgent」已勾选，或者「sum」不超过 2,000.00 元（含）", "sum", "5", "200001"},
+		{or(urgent, Not(over)), "「urgent」已勾选，或者「sum」不超过 2,000.00 元（含）", "sum", "5", "200001"},
 	} {
-		d := allowance().askIf("x", c.test)
+		d := AskIf(allowance(), "x", c.test)
 		form := Values{{Name: FiledOn, Is: "2026-02-28"}, {Name: "from", Is: "2026-03-31"}}
-		require.Equal(t, c.words, d.describeTests([]Test{c.test}))
+		require.Equal(t, c.words, d.DescribeTests([]Test{c.test}))
 		require.True(t, form.With(Value{Name: c.name, Is: c.holds}).Hold([]Test{c.test}), c.words)
 		require.False(t, form.With(Value{Name: c.name, Is: c.fails}).Hold([]Test{c.test}), c.words)
 		require.Empty(t, Check(d).Flaws, c.words)
-		require.Subset(t, d.usedNames(), namesIn(c.test))
+		require.Subset(t, d.UsedNames(), NamesIn(c.test))
 		require.Subset(t, d.dependencies(*d.Line("x")), []string{c.name})
 	}
 
-	d := allowance().askIf("x", not(reaches("sum", 200_001)))
-	require.Equal(t, "「sum」不超过 2,000.00 元（含）", d.describeTests(d.Line("x").When))
+	d := AskIf(allowance(), "x", Not(Reaches("sum", 200_001)))
+	require.Equal(t, "「sum」不超过 2,000.00 元（含）", d.DescribeTests(d.Line("x").When))
 }
 
 func TestNewConditionsAreProven(t *testing.T) {
@@ -72,16 +72,16 @@ func TestNewConditionsAreProven(t *testing.T) {
 		want  string
 		tests []Test
 	}{
-		{"[]", []Test{aged(80), not(aged(85))}},
-		{never, []Test{aged(85), not(aged(80))}},
-		{"[]", []Test{after(1, calendar.Month), not(after(29, calendar.Day))}}, // in February
-		{never, []Test{after(1, calendar.Month), not(after(28, calendar.Day))}},
-		{never, []Test{after(1, calendar.Year), not(after(12, calendar.Month))}},
+		{"[]", []Test{aged(80), Not(aged(85))}},
+		{never, []Test{aged(85), Not(aged(80))}},
+		{"[]", []Test{after(1, calendar.Month), Not(after(29, calendar.Day))}}, // in February
+		{never, []Test{after(1, calendar.Month), Not(after(28, calendar.Day))}},
+		{never, []Test{after(1, calendar.Year), Not(after(12, calendar.Month))}},
 		{never, []Test{{Of: "to", Before: &Gap{1, calendar.Day, "from"}}}},
 		{never, []Test{{Of: "to", After: &Gap{N: 3, Unit: calendar.Day}, Not: true}}},
 		{"[]", []Test{{Of: "to", After: &Gap{N: 4, Unit: calendar.Day}, Not: true}}},
-		{"[]", []Test{or(urgent, aged(80)), not(urgent)}},
-		{never, []Test{or(urgent, aged(80)), not(urgent), not(aged(70))}},
+		{"[]", []Test{or(urgent, aged(80)), Not(urgent)}},
+		{never, []Test{or(urgent, aged(80)), Not(urgent), Not(aged(70))}},
 		{malformed, []Test{or(urgent, Test{Of: "gone", Is: []string{Yes}})}},
 		{malformed, []Test{or(urgent, or(urgent, urgent))}},
 		{malformed, []Test{aged(151)}},
@@ -90,28 +90,28 @@ func TestNewConditionsAreProven(t *testing.T) {
 		{malformed, []Test{{Of: "sum", Before: &Gap{N: 1, Unit: calendar.Day}}}},
 		{malformed, []Test{{Of: "sum", MoreThan: new(int64(1<<63 - 1))}}},
 	} {
-		require.Equal(t, c.want, fmt.Sprint(slices.Compact(codes(Check(allowance().askIf("x", c.tests...)).Flaws))), i)
+		require.Equal(t, c.want, fmt.Sprint(slices.Compact(Codes(Check(AskIf(allowance(), "x", c.tests...)).Flaws))), i)
 	}
 
-	d := allowance().askIf("x", or(urgent, aged(80)))
+	d := AskIf(allowance(), "x", or(urgent, aged(80)))
 	d.Field("born").Only = []string{"review"}
-	require.Equal(t, []string{"form.private born"}, codes(Check(d).Flaws))
+	require.Equal(t, []string{"form.private born"}, Codes(Check(d).Flaws))
 	d = allowance()
 	d.Field("note").When = []Test{or(urgent, urgent)}
-	require.Equal(t, []string{"when.value note"}, codes(Check(d).Flaws))
+	require.Equal(t, []string{"when.value note"}, Codes(Check(d).Flaws))
 }
 
 func TestAWayIsDatedForTheDayOfItsRehearsal(t *testing.T) {
 	t.Parallel()
 	tests := []Test{aged(80), after(1, calendar.Month)}
-	d := allowance().askIf("x", tests...).askIf("y", not(tests[0]), not(tests[1]))
+	d := AskIf(AskIf(allowance(), "x", tests...), "y", Not(tests[0]), Not(tests[1]))
 	today := calendar.Date{Year: 2032, Month: 2, Day: 29}
 	for _, way := range Check(d).Ways {
-		dated := d.ShiftToToday(way, today)
+		dated := ShiftToToday(d, way, today)
 		require.Equal(t, today.String(), dated.Form.Get(FiledOn).Is)
 		for i, step := range way.Steps {
 			for _, test := range tests {
-				require.Equal(t, step.Form.meetsIgnoringNot(test), dated.Steps[i].Form.meetsIgnoringNot(test))
+				require.Equal(t, step.Form.MeetsIgnoringNot(test), dated.Steps[i].Form.MeetsIgnoringNot(test))
 			}
 		}
 	}
@@ -119,36 +119,36 @@ func TestAWayIsDatedForTheDayOfItsRehearsal(t *testing.T) {
 
 func TestACorrectionKeepsTheDayOfFiling(t *testing.T) {
 	t.Parallel()
-	d := withFields(Field{Name: "born", Type: procedure.FieldDate}).askIf("x", aged(80))
+	d := AskIf(WithFields(Field{Name: "born", Type: procedure.FieldDate}), "x", aged(80))
 	d.Form = slices.DeleteFunc(d.Form, func(f Field) bool { return f.Name != "born" })
 	d.Title, d.Stage("review").Corrects = "{born}", true
 	published, err := Publish(d.Text(), "XW", "allowance", 1)
 	require.NoError(t, err)
 
 	old := func(who procedure.Filer, now time.Time) bool {
-		filing, _, err := published.Intake(district{}).File(t.Context(), []byte(`{"born": "1946-11-21"}`), who, now)
+		filing, _, err := published.Intake(SampleDistrict{}).File(t.Context(), []byte(`{"born": "1946-11-21"}`), who, now)
 		require.NoError(t, err)
 		var facts Facts
 		require.NoError(t, json.Unmarshal(filing.Facts, &facts))
 		return facts.Values.Hold(d.Line("x").When)
 	}
 
-	saturday := friday.Add(5 * time.Hour) // still Friday in UTC
-	require.False(t, old(procedure.Filer{}, friday))
+	saturday := Friday.Add(5 * time.Hour) // still Friday in UTC
+	require.False(t, old(procedure.Filer{}, Friday))
 	require.True(t, old(procedure.Filer{}, saturday))
-	require.False(t, old(procedure.Filer{Case: "XW-SQ-2026-001", Stage: "review", Filed: friday}, saturday))
+	require.False(t, old(procedure.Filer{Case: "XW-SQ-2026-001", Stage: "review", Filed: Friday}, saturday))
 }
 
 func TestBranchesMayMeetWithDifferentClocks(t *testing.T) {
 	t.Parallel()
 	d := allowance()
-	d.Clocks = []Clock{{Name: "total", Title: "全程", Within: []Period{{N: 9, Unit: calendar.Day}}, Basis: own}}
+	d.Clocks = []Clock{{Name: "total", Title: "全程", Within: []Period{{N: 9, Unit: calendar.Day}}, Basis: Own}}
 
-	d.insert("done", Line{Name: "start", Clock: &Act{Do: Start, Clock: "total"}}, Line{
+	Insert(d, "done", Line{Name: "start", Clock: &Act{Do: Start, Clock: "total"}}, Line{
 		Name:  "stop",
 		When:  []Test{urgent},
 		Clock: &Act{Do: Stop, Clock: "total"},
-	}, ask("meet"))
+	}, Ask("meet"))
 	require.Empty(t, Check(d).Flaws)
 
 	d.Stage("meet").Answers = append(d.Stage("meet").Answers, Answer{
@@ -157,17 +157,17 @@ func TestBranchesMayMeetWithDifferentClocks(t *testing.T) {
 		Then:   "meet",
 		Clocks: []Act{{Do: Stop, Clock: "total"}},
 	})
-	require.Equal(t, []string{"clock.lost meet"}, codes(Check(d).Flaws))
+	require.Equal(t, []string{"clock.lost meet"}, Codes(Check(d).Flaws))
 }
 
 func TestSixTicksWithCorrectionsAreProven(t *testing.T) {
 	t.Parallel()
-	d, correct := Template("simple"), ask("correct")
+	d, correct := Template("simple"), Ask("correct")
 	correct.Ask.Corrects, correct.Ask.Answers = true, []Answer{{Answer: procedure.Submit, Label: "提交"}}
 	d.Order = slices.Insert(d.Order, 0, correct)
 	for _, c := range "abcdef" {
 		d.Form = append(d.Form, Field{Name: string(c), Title: string(c), Type: procedure.FieldYes})
-		d.askIf("if_"+string(c), Test{Of: string(c), Is: []string{Yes}}).
+		AskIf(d, "if_"+string(c), Test{Of: string(c), Is: []string{Yes}}).
 			Stage("if_" + string(c)).Back = []string{"correct"}
 	}
 	require.Empty(t, Check(d).Flaws)
@@ -176,14 +176,14 @@ func TestSixTicksWithCorrectionsAreProven(t *testing.T) {
 func TestATextMayShowAnEmptyField(t *testing.T) {
 	t.Parallel()
 	d := allowance()
-	d.insert("review", Line{Name: "posted", Show: &Notice{Title: "公告", Text: "{note}，{urgent}"}})
+	Insert(d, "review", Line{Name: "posted", Show: &Notice{Title: "公告", Text: "{note}，{urgent}"}})
 	require.Empty(t, Check(d).Flaws)
 	empty := d.Facts(nil, procedure.Holder{}).Values
 	require.Equal(t, "（未填），否", empty.Fill("{note}，{urgent}"))
 	require.False(t, empty.Hold([]Test{urgent}))
 	require.Equal(t, "有，否", d.Facts(Values{{Name: "note", Is: "有"}}, procedure.Holder{}).Values.Fill("{note}，{urgent}"))
 	d.Field("note").At = "review"
-	require.Equal(t, []string{"text.unknown posted"}, codes(Check(d).Flaws), "nobody has been asked yet")
+	require.Equal(t, []string{"text.unknown posted"}, Codes(Check(d).Flaws), "nobody has been asked yet")
 }
 
 func TestAFigureThatTheLawPublishesStaysRequired(t *testing.T) {

@@ -18,7 +18,7 @@ import (
 // and letters, and correction_copies.go the copies sent for information.
 
 // correctionRules returns the rules for correcting the cases of this version.
-func (i intake) correctionRules() procedure.CorrectionRules {
+func (i FormIntake) correctionRules() procedure.CorrectionRules {
 	rules := procedure.CorrectionRules{Trace: i.traceCorrection, StagesForAmount: i.Definition.stagesForAmount}
 	rules.Finals = i.Definition.finalReports()
 	for _, f := range i.Definition.formMembers() {
@@ -95,12 +95,12 @@ func (d *Definition) checkedFields(stage string, options []procedure.Option) (na
 	names = slicex.FilterMap(d.formMembers(), func(f Field) (string, bool) {
 		return f.Name, isMoney(f) || slices.ContainsFunc(f.Columns, isMoney)
 	})
-	return d.withSources(append(names, d.payeeFields()...))
+	return d.WithSources(append(names, d.PayeeFields()...))
 }
 
 // tracer is the state of the assessment of one correction.
 type tracer struct {
-	intake
+	FormIntake
 	procedure.Comparison
 	was, is storedForm    // the forms in force; for the lines before the execution, as they were when it began
 	latest  [2]storedForm // was and is, in force
@@ -119,8 +119,8 @@ type tracer struct {
 }
 
 // traceCorrection implements procedure.Tracer.
-func (i intake) traceCorrection(ctx context.Context, in procedure.Comparison) (s procedure.Sequel, err error) {
-	tr := &tracer{intake: i, Comparison: in}
+func (i FormIntake) traceCorrection(ctx context.Context, in procedure.Comparison) (s procedure.Sequel, err error) {
+	tr := &tracer{FormIntake: i, Comparison: in}
 	if tr.was, tr.is, err = tr.readBoth(ctx, in.Last.Seq+1); err != nil {
 		return s, err
 	}
@@ -259,7 +259,7 @@ func (tr *tracer) readStored(ctx context.Context, raw json.RawMessage) (out stor
 
 // readValues returns the values that an object has for some fields.
 func (tr *tracer) readValues(ctx context.Context, fields []Field, object map[string]json.RawMessage) (Values, error) {
-	r := &formReader{intake: tr.intake, who: tr.Filer, today: tr.Today}
+	r := &FormReader{FormIntake: tr.FormIntake, who: tr.Filer, today: tr.Today}
 	for _, f := range fields {
 		v, err := f.parseValue(object[f.Name])
 		if err != nil || v.Is == "" { // only a form from before a migration can have a value of another type
@@ -269,7 +269,7 @@ func (tr *tracer) readValues(ctx context.Context, fields []Field, object map[str
 			return nil, err
 		}
 	}
-	return r.values, nil
+	return r.Values, nil
 }
 
 // valuesAt returns the values that a line reads for one unit and period, with the totals of the lists that lie before
@@ -277,7 +277,7 @@ func (tr *tracer) readValues(ctx context.Context, fields []Field, object map[str
 func (d *Definition) valuesAt(form storedForm, line string, known Values) Values {
 	values, here := slices.Clone(form.values), d.SetAt(line, known)
 	for _, f := range d.Form {
-		if !d.isPerSet(f) {
+		if !d.IsPerSet(f) {
 			continue
 		}
 
@@ -287,15 +287,15 @@ func (d *Definition) valuesAt(form storedForm, line string, known Values) Values
 			v := row.values.Get(f.Name)
 			switch {
 			case row.stage != f.At || v.Is == "" || !shared.Covers(row.set):
-			case !d.isTotal(f, line):
+			case !d.IsTotal(f, line):
 				values = append(values, v)
-			case f.isNumeric() && d.listsUnit(form.values, f.At, row.set.Unit):
-				sum += v.number()
+			case f.IsNumeric() && d.listsUnit(form.values, f.At, row.set.Unit):
+				sum += v.Number()
 			}
 		}
 
-		if f.isNumeric() && d.isTotal(f, line) {
-			values = append(values, f.valueOfNumber(sum))
+		if f.IsNumeric() && d.IsTotal(f, line) {
+			values = append(values, f.ValueOfNumber(sum))
 		}
 	}
 	return slices.Concat(values, d.emptyFieldTexts(values)).With(known...)
@@ -360,13 +360,13 @@ func (tr *tracer) compareRouting(ctx context.Context) error {
 // correctedLanes returns the corrected values of the fields that belong to lanes, as far as the workflow knows them.
 func (tr *tracer) correctedLanes() (lanes []procedure.LaneFacts) {
 	d := tr.Definition
-	used := d.usedNames()
+	used := d.UsedNames()
 	add := func(stage string, set procedure.Set, was, is Values) {
 		own := slices.DeleteFunc(d.Own(stage, is), func(v Value) bool {
 			return !slices.Contains(used, v.Name) || !differIn(was, is, v.Name)
 		})
 		if len(own) > 0 {
-			lanes = append(lanes, procedure.LaneFacts{Stage: stage, Set: set, Facts: mustMarshal(own)})
+			lanes = append(lanes, procedure.LaneFacts{Stage: stage, Set: set, Facts: MustMarshal(own)})
 		}
 	}
 

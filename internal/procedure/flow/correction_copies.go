@@ -34,10 +34,10 @@ func (tr *tracer) traceCopy(l Line, was, is Values, s *stretch) {
 		q.units = unitsOf(named)
 	}
 
-	dropsUnit := func(outer enclosingList) bool {
+	dropsUnit := func(outer EnclosingList) bool {
 		return outer.line.Each != nil && !slices.Contains(unitsOf(is.Get(outer.line.Each.Of)), is.Get(Unit).Is)
 	}
-	if q.was != q.is && is.Hold(l.When) && !slices.ContainsFunc(d.enclosingLists(l.Name), dropsUnit) {
+	if q.was != q.is && is.Hold(l.When) && !slices.ContainsFunc(d.EnclosingLists(l.Name), dropsUnit) {
 		tr.requoted = append(tr.requoted, q)
 	}
 }

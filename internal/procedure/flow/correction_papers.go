@@ -57,7 +57,7 @@ func (tr *tracer) redraftNotices(ctx context.Context) (all []procedure.Redrafted
 // The notice's event names neither, so it picks the pair for which write produces the most similar text.
 func (tr *tracer) findLaneOf(n procedure.PostedNotice, form Values, write func(known Values) string) Values {
 	candidates := []Values{tr.answersBefore(n.Seq)}
-	for _, outer := range tr.Definition.enclosingLists(n.What) {
+	for _, outer := range tr.Definition.EnclosingLists(n.What) {
 		var choices Values
 		var wider []Values
 		switch l := outer.line; {
@@ -143,7 +143,7 @@ func (tr *tracer) correctLetter(letter *procedure.IssuedLetter, wasForm, isForm 
 	known := tr.answersBefore(letter.First).With(d.valuesOfSubject(*letter, isForm.values)...)
 	was, is := d.valuesAt(wasForm, letter.Line, known), d.valuesAt(isForm, letter.Line, known)
 	corrected := differIn(was, is, letter.Encloses...)
-	if l := d.Line(letter.Line); l != nil && l.Issue != nil && differIn(was, is, variablesIn(l.Issue.Title)...) {
+	if l := d.Line(letter.Line); l != nil && l.Issue != nil && differIn(was, is, VariablesIn(l.Issue.Title)...) {
 		letter.Title, corrected = d.Letter(*l, is).Title, true
 	}
 
@@ -153,7 +153,7 @@ func (tr *tracer) correctLetter(letter *procedure.IssuedLetter, wasForm, isForm 
 		case name == CaseToday:
 			letter.Values[name] = tr.Today.Long()
 		case name == CaseTitle: // its reader takes this from the events
-			corrected = corrected || differIn(was, is, variablesIn(d.Title)...)
+			corrected = corrected || differIn(was, is, VariablesIn(d.Title)...)
 		case tr.isCorrectedOpinion(name, letter.First): // its reader takes these from the events
 			corrected = true
 		case f == nil || !differIn(was, is, name):
@@ -161,7 +161,7 @@ func (tr *tracer) correctLetter(letter *procedure.IssuedLetter, wasForm, isForm 
 			// These values are not stored in the letter. They are taken from the form when the letter is read.
 			corrected = true
 		default:
-			letter.Values[name], corrected = cmp.Or(is.Fill("{"+name+"}"), f.emptyText()), true
+			letter.Values[name], corrected = cmp.Or(is.Fill("{"+name+"}"), f.EmptyText()), true
 		}
 	}
 
@@ -181,7 +181,7 @@ func (tr *tracer) isCorrectedOpinion(variable string, before int64) bool {
 // valuesOfSubject returns the unit and the period for which a letter was issued.
 func (d *Definition) valuesOfSubject(letter procedure.IssuedLetter, form Values) (values Values) {
 	parts := strings.Fields(letter.Subject)
-	for _, outer := range d.enclosingLists(letter.Line) {
+	for _, outer := range d.EnclosingLists(letter.Line) {
 		switch l := outer.line; {
 		case len(parts) == 0:
 		case l.Every != nil:

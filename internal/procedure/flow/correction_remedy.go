@@ -30,13 +30,13 @@ func (tr *tracer) describeFilingAnew() string {
 // findFilersEnd returns a stage with which the filer alone can end his case at any time of its execution, or nil.
 func (d *Definition) findFilersEnd() *Stage {
 	for i, l := range d.Order {
-		if !l.isAnytime() || !l.Ask.Who.isFiler() {
+		if !l.IsAnytime() || !l.Ask.Who.IsFiler() {
 			continue
 		}
 		for _, a := range l.Ask.Answers {
 			next := i + 1
 			if a.Then != "" {
-				next = lineIndex(d.Order, a.Then)
+				next = LineIndex(d.Order, a.Then)
 			}
 			if next >= 0 && endsUnasked(d.Order[next:]) {
 				return l.Ask

@@ -11,7 +11,7 @@ import (
 
 func TestAClockCountsOnlyFromAPublicDate(t *testing.T) {
 	t.Parallel()
-	d := undeclared(withoutChanges(templateOfFormat10("subsistence")))
+	d := Undeclared(withoutChanges(TemplateOfFormat10("subsistence")))
 	d.Clocks[0].From = "applicant"
 	d.Field("household").Lists = "phone"
 	d.Format = Format

@@ -125,7 +125,7 @@ func (tr *tracer) valuesBefore(l Line, known Values) (was, is Values) {
 	d := tr.Definition
 	isLater := func(v Value) bool {
 		f := d.Field(v.Name)
-		return f != nil && f.At != "" && (f.At == l.Name || d.isLater(f.At, l.Name))
+		return f != nil && f.At != "" && (f.At == l.Name || d.IsLater(f.At, l.Name))
 	}
 	return slices.DeleteFunc(d.valuesAt(tr.was, l.Name, known), isLater),
 		slices.DeleteFunc(d.valuesAt(tr.is, l.Name, known), isLater)
@@ -190,7 +190,7 @@ func (tr *tracer) noteChange(s *stretch, list *[]string, l Line) {
 		*list = append(*list, l.Name)
 	}
 	if s.changed == "" {
-		s.changed = tr.Definition.displayName(l.Name)
+		s.changed = tr.Definition.DisplayName(l.Name)
 	}
 }
 
@@ -209,7 +209,7 @@ func (tr *tracer) passNoReturn(s *stretch, why string) {
 func (tr *tracer) refuseIfChanged(fields []string, was, is Values, why, rule, instead string) {
 	for _, name := range fields {
 		if differIn(was, is, name) {
-			tr.refuse(tr.Definition.displayName(name)+why, rule, instead)
+			tr.refuse(tr.Definition.DisplayName(name)+why, rule, instead)
 		}
 	}
 }
@@ -327,11 +327,11 @@ func (tr *tracer) traceNotice(l Line, was, is Values, s *stretch) Result {
 		return Result{}
 	}
 
-	if differIn(was, is, l.neededNames()...) {
+	if differIn(was, is, l.NeededNames()...) {
 		s.displays = append(slices.Clip(s.displays), l.Name)
 	}
 	s.stopped = slices.Contains(tr.waits, DisplayClock(l.Name, was))
-	if l.objectionStage() == "" {
+	if l.ObjectionStage() == "" {
 		return Result{}
 	}
 
@@ -343,7 +343,7 @@ func (tr *tracer) traceNotice(l Line, was, is Values, s *stretch) Result {
 	}
 
 	if slices.ContainsFunc(tr.Entries, func(e procedure.StageEntry) bool {
-		return e.Stage == l.objectionStage() && e.Seq > posted
+		return e.Stage == l.ObjectionStage() && e.Seq > posted
 	}) {
 		return Result{Answer: Opposed}
 	}
@@ -383,7 +383,7 @@ func (tr *tracer) traceChild(l Line, was, is Values, s *stretch) Result {
 // takenNames returns the names of the values that the linked case of a line takes over.
 func (l Line) takenNames() []string {
 	//workflowcheck:ignore the values are sorted
-	return slices.Concat(slices.Sorted(maps.Values(l.Open.Take)), l.neededNames())
+	return slices.Concat(slices.Sorted(maps.Values(l.Open.Take)), l.NeededNames())
 }
 
 // refuseIfTaken refuses the correction if it changes a value that the linked case of a line has taken over.

@@ -23,7 +23,7 @@ func (d *Definition) isDateRange(first, last Field) bool {
 // findDayCount returns the field that counts the days from first to last, or nil.
 func (d *Definition) findDayCount(first, last Field) *Field {
 	return findFirst(d.Form, func(f Field) bool {
-		return f.op() == OpDays && slices.Equal(f.sources(), []string{first.Name, last.Name})
+		return f.Op() == OpDays && slices.Equal(f.Sources(), []string{first.Name, last.Name})
 	})
 }
 

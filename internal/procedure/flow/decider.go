@@ -30,33 +30,34 @@ func isDeciderVariable(name string) bool {
 	return slices.Contains([]string{CaseRefuser, CaseReason, CaseAppeal, CaseApprover, CaseHandler}, name)
 }
 
-// namesDecider reports whether the document or the signature of a line depends on who has answered.
-func (l Line) namesDecider() bool {
-	return slices.ContainsFunc(l.Issue.variables(), isDeciderVariable) ||
+// NamesDecider reports whether the document or the signature of a line depends on who has answered.
+func (l Line) NamesDecider() bool {
+	return slices.ContainsFunc(l.Issue.Variables(), isDeciderVariable) ||
 		(l.Show != nil && l.Show.Signed == variableFor(CaseHandler))
 }
 
-func (l Line) isUnsigned() bool {
+// IsUnsigned reports whether l is a document or a notice without a signature.
+func (l Line) IsUnsigned() bool {
 	return (l.Issue != nil && l.Issue.Signed == "") || (l.Show != nil && l.Show.Signed == "")
 }
 
 // signByDefault lets the unit that has decided sign the document or the notice of l.
 func (d *Definition) signByDefault(l *Line) {
-	end := d.endAfterDocuments(*l)
+	end := d.EndAfterDocuments(*l)
 	switch {
 	case l.Show != nil:
 		l.Show.Signed = variableFor(CaseHandler)
-	case end != nil && end.turnsDown():
+	case end != nil && end.TurnsDown():
 		l.Issue.Signed = variableFor(CaseRefuser)
 	default:
 		l.Issue.Signed = variableFor(CaseApprover)
 	}
 }
 
-// endAfterDocuments returns the end that follows l and any further documents, whatever their conditions, or nil.
-func (d *Definition) endAfterDocuments(l Line) *End {
+// EndAfterDocuments returns the end that follows l and any further documents, whatever their conditions, or nil.
+func (d *Definition) EndAfterDocuments(l Line) *End {
 	for _, list := range d.allLists() {
-		if at := lineIndex(list, l.Name); at >= 0 {
+		if at := LineIndex(list, l.Name); at >= 0 {
 			return cmp.Or(findFirst(list[at:], func(o Line) bool { return o.Issue == nil }), &Line{}).End
 		}
 	}
@@ -71,7 +72,7 @@ type deciders struct{ refuser, approver, handler string }
 // corrected. One that is only advice counts if it ends the case.
 func (d *Definition) findDeciders(l Line, values Values) (found deciders) {
 	for _, v := range values {
-		s, a := d.Stage(v.Name), d.answerOf(v)
+		s, a := d.Stage(v.Name), d.AnswerOf(v)
 		if a == nil {
 			continue
 		}
@@ -79,12 +80,12 @@ func (d *Definition) findDeciders(l Line, values Values) (found deciders) {
 		if a.Overrules || s.Corrects {
 			found.refuser = ""
 		}
-		if !s.decidesCase(*a) || s.System != "" {
+		if !s.DecidesCase(*a) || s.System != "" {
 			continue
 		}
 
 		line := *d.Line(v.Name)
-		switch means := d.meaningOf(line, *a); {
+		switch means := d.MeaningOf(line, *a); {
 		case means == MeansRefusal && (line.Nonbinding == "" || d.leadsToRefusal(*a)):
 			found.refuser = v.Name
 		case means == MeansConsent:
@@ -92,31 +93,31 @@ func (d *Definition) findDeciders(l Line, values Values) (found deciders) {
 		}
 
 		// a notice that is displayed again keeps its signature
-		if !s.Corrects && (l.Show == nil || !d.isLater(v.Name, l.Name)) {
+		if !s.Corrects && (l.Show == nil || !d.IsLater(v.Name, l.Name)) {
 			found.handler = v.Name
 		}
 	}
 	return found
 }
 
-// answerOf returns the answer that the value of a stage stands for, or nil.
-func (d *Definition) answerOf(v Value) *Answer {
+// AnswerOf returns the answer that the value of a stage stands for, or nil.
+func (d *Definition) AnswerOf(v Value) *Answer {
 	if s := d.Stage(v.Name); s != nil {
 		return s.Answer(procedure.Answer(v.Is))
 	}
 	return nil
 }
 
-// lastApprovers returns the stage that gave the last consent before the line l. If several bodies consented in
+// LastApprovers returns the stage that gave the last consent before the line l. If several bodies consented in
 // parallel, it returns one stage for each. It ignores stages that run parallel to l, and nonbinding stages in an
 // `each` that l is not in.
-func (d *Definition) lastApprovers(l Line, values Values) (stages []string) {
+func (d *Definition) LastApprovers(l Line, values Values) (stages []string) {
 	for _, o := range d.Lines() {
-		a := d.answerOf(values.Get(o.Name))
-		precedes := a != nil && !d.isLater(o.Name, l.Name) && !d.areParallel(o.Name, l.Name)
-		isAdviser := o.Nonbinding != "" && d.eachAround(o.Name) != nil && d.eachAround(o.Name) != d.eachAround(l.Name)
-		if precedes && !isAdviser && isHumanStage(o) && o.Ask.decidesCase(*a) && d.meaningOf(*o, *a) == MeansConsent {
-			isReplaced := func(name string) bool { return !d.areParallel(name, o.Name) || d.isSameBody(name, o.Name) }
+		a := d.AnswerOf(values.Get(o.Name))
+		precedes := a != nil && !d.IsLater(o.Name, l.Name) && !d.AreParallel(o.Name, l.Name)
+		isAdviser := o.Nonbinding != "" && d.EachAround(o.Name) != nil && d.EachAround(o.Name) != d.EachAround(l.Name)
+		if precedes && !isAdviser && IsHumanStage(o) && o.Ask.DecidesCase(*a) && d.MeaningOf(*o, *a) == MeansConsent {
+			isReplaced := func(name string) bool { return !d.AreParallel(name, o.Name) || d.IsSameBody(name, o.Name) }
 			stages = append(slices.DeleteFunc(stages, isReplaced), o.Name)
 		}
 	}
@@ -129,9 +130,9 @@ func (d *Definition) unitConsents(l Line, t *Track) (consents Values) {
 	for _, done := range t.Done {
 		for _, inner := range done.Inner {
 			consents = append(consents, d.unitConsents(l, inner)...)
-			for _, stage := range d.lastApprovers(l, inner.Walk.Known) {
-				each, known := d.eachAround(stage), inner.Walk.Known
-				if each != nil && each.Name == done.Line && each != d.eachAround(l.Name) &&
+			for _, stage := range d.LastApprovers(l, inner.Walk.Known) {
+				each, known := d.EachAround(stage), inner.Walk.Known
+				if each != nil && each.Name == done.Line && each != d.EachAround(l.Name) &&
 					inner.Walk.IsOver(each.Each.Do) {
 					asked := known.Get(d.Stage(stage).Who.At).Holders
 					body := textIf(len(asked) == 1,
@@ -150,7 +151,7 @@ func (d *Definition) unitConsents(l Line, t *Track) (consents Values) {
 // does not name the approver, or one body has consented last outside an `each`.
 func (d *Definition) NameJointApprovers(l Line, values Values, t *Track) *Issue {
 	consents := d.unitConsents(l, t)
-	stages := d.lastApprovers(l, values.With(consents...))
+	stages := d.LastApprovers(l, values.With(consents...))
 	var units []string
 	for _, stage := range stages {
 		if consents.Get(stage).Name == "" {
@@ -158,37 +159,37 @@ func (d *Definition) NameJointApprovers(l Line, values Values, t *Track) *Issue 
 		}
 		for _, v := range consents { // the units of one `each` may have consented last at different stages
 			units = appendMissing(units,
-				textIf(d.eachAround(v.Name) == d.eachAround(stage), cmp.Or(v.Text, unitVariable(v.Name))))
+				textIf(d.EachAround(v.Name) == d.EachAround(stage), cmp.Or(v.Text, unitVariable(v.Name))))
 		}
 	}
 
 	if len(stages) == 0 || (len(stages) == 1 && consents.Get(stages[0]).Name == "") ||
-		!slices.Contains(l.Issue.variables(), CaseApprover) {
+		!slices.Contains(l.Issue.Variables(), CaseApprover) {
 		return nil
 	}
 	issue, replacer := *l.Issue, strings.NewReplacer(variableFor(CaseApprover), strings.Join(units, "、"))
 	issue.To, issue.Text = replacer.Replace(issue.To), replacer.Replace(issue.Text)
-	if !d.isSignedByChooser(l, values) {
+	if !d.IsSignedByChooser(l, values) {
 		issue.Signed = replacer.Replace(issue.Signed)
 	}
 
 	return &issue
 }
 
-// isSameBody reports whether two stages are asked of the same unit. In the whole district different posts
+// IsSameBody reports whether two stages are asked of the same unit. In the whole district different posts
 // have different units.
-func (d *Definition) isSameBody(a, b string) bool {
+func (d *Definition) IsSameBody(a, b string) bool {
 	w, o := d.Stage(a).Who, d.Stage(b).Who
 	return w.At == o.At &&
 		slices.Equal(w.Units, o.Units) &&
 		(w.Role == o.Role || procedure.Where(w.At) != procedure.AtDistrict) &&
-		(w.At != Unit || d.eachAround(a) == d.eachAround(b))
+		(w.At != Unit || d.EachAround(a) == d.EachAround(b))
 }
 
 // resolveDeciders returns the document of l, in which the variables for who has decided are replaced by
 // those of that stage.
 func (d *Definition) resolveDeciders(l Line, values Values) *Issue {
-	if !l.namesDecider() {
+	if !l.NamesDecider() {
 		return l.Issue
 	}
 
@@ -200,7 +201,7 @@ func (d *Definition) resolveDeciders(l Line, values Values) *Issue {
 		return unitVariable(stage)
 	}
 
-	reason := cmp.Or(d.endAfterDocuments(l), &End{Text: "（无）"}).Text
+	reason := cmp.Or(d.EndAfterDocuments(l), &End{Text: "（无）"}).Text
 	if found.refuser != "" {
 		reason = variableFor(found.refuser + "." + procedure.PartOpinion)
 	}
@@ -215,20 +216,20 @@ func (d *Definition) resolveDeciders(l Line, values Values) *Issue {
 
 	resolve := func(name string) string { return cmp.Or(texts[name], variableFor(name)) }
 	issue := *l.Issue
-	issue.To = replaceVariables(issue.To, resolve)
-	issue.Text = replaceVariables(issue.Text, resolve)
-	if d.isSignedByChooser(l, values) {
+	issue.To = ReplaceVariables(issue.To, resolve)
+	issue.Text = ReplaceVariables(issue.Text, resolve)
+	if d.IsSignedByChooser(l, values) {
 		issue.Signed = variableFor(CaseHandler)
 	}
 
-	issue.Signed = replaceVariables(issue.Signed, resolve)
+	issue.Signed = ReplaceVariables(issue.Signed, resolve)
 	return &issue
 }
 
-// isSignedByChooser reports whether the document of l is signed by the last stage that handled the case, instead of the
+// IsSignedByChooser reports whether the document of l is signed by the last stage that handled the case, instead of the
 // approver. That is so if an answer other than that stage's first led directly to l. The document then reports that
 // stage's decision, such as the end of a mediation.
-func (d *Definition) isSignedByChooser(l Line, values Values) bool {
+func (d *Definition) IsSignedByChooser(l Line, values Values) bool {
 	stage := d.findDeciders(l, values).handler
 	isChoice := func(a Answer) bool { return string(a.Answer) == values.Get(stage).Is && a.Then == l.Name }
 	return l.Issue.Signed == variableFor(CaseApprover) && stage != "" &&
@@ -238,7 +239,7 @@ func (d *Definition) isSignedByChooser(l Line, values Values) bool {
 // AnsweringUnit returns the value by which a walk keeps the name of the unit that has answered a stage, or nil if no
 // notice needs it. A document does not: its reader takes the name from the event log.
 func (d *Definition) AnsweringUnit(stage, name string) Values {
-	if !d.hasLine(func(l *Line) bool { return l.Show != nil && l.namesDecider() }) {
+	if !d.HasLine(func(l *Line) bool { return l.Show != nil && l.NamesDecider() }) {
 		return nil
 	}
 	return Values{{Name: stage + "." + procedure.PartUnit, Is: name}}

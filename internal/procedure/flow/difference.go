@@ -59,7 +59,7 @@ func Differences(old, next *Definition) []Difference {
 		var kept []string
 		for _, p := range d.Words() {
 			if other.Line(p.Line) != nil {
-				kept = append(kept, strings.Repeat("·", p.Depth)+next.displayName(p.Line))
+				kept = append(kept, strings.Repeat("·", p.Depth)+next.DisplayName(p.Line))
 			}
 		}
 		return strings.Join(kept, " ")
@@ -103,19 +103,19 @@ func (d *Definition) listStatements() []statement {
 		"发起岗位",
 		joinWords(d.Starts, procedure.Role.Title),
 		textIf(d.Public, "居民"),
-		textIf(len(d.Discreet) > 0, d.describeTests(d.Discreet)+"的办件，社区须回避"),
+		textIf(len(d.Discreet) > 0, d.DescribeTests(d.Discreet)+"的办件，社区须回避"),
 	)
 
 	all.add("4a", "适用范围", cmp.Or(d.Street, &NamedUnit{Name: "全区"}).Name)
 	all.add("4b", "办件查看范围", textIf(d.Confined, "仅限参与办理的人员"))
 	all.add("5", "办件标题", d.describeText(d.Title))
-	all.add("6", "涉及的社区", textIf(d.Concerned != "", d.fieldDisplayName(d.Concerned)))
-	all.add("7", "超期上报", d.describeWho(d.Above))
+	all.add("6", "涉及的社区", textIf(d.Concerned != "", d.FieldDisplayName(d.Concerned)))
+	all.add("7", "超期上报", d.DescribeWho(d.Above))
 	all.add("8", "可暂停计时的岗位", d.Pauses.Title())
 	d.addReportingStatements(&all)
 	all.add("9", "定期发起", d.describeSchedule())
 	all.add("9a", "批准前可登记的变更", slicex.Map(d.Order, func(l Line) string {
-		return textIf(d.startsEarly(l), d.displayName(l.Name))
+		return textIf(d.StartsEarly(l), d.DisplayName(l.Name))
 	})...)
 
 	for _, f := range d.Form {
@@ -130,13 +130,13 @@ func (d *Definition) listStatements() []statement {
 			textIf(f.Optional, "选填"),
 			f.Help,
 			textIf(f.Computed != nil, "自动计算："+d.describeComputed(f)),
-			textIf(f.Most > 0, "上限 "+f.formatNumber(f.Most)),
-			textIf(f.Within != "", "以"+d.fieldDisplayName(f.Within)+"为限"),
+			textIf(f.Most > 0, "上限 "+f.FormatNumber(f.Most)),
+			textIf(f.Within != "", "以"+d.FieldDisplayName(f.Within)+"为限"),
 			textIf(f.Ahead != nil, "提前 "+ahead.Length().String()),
-			textIf(f.At != "", "在"+d.displayName(f.At)+"填写"),
-			textIf(len(f.When) > 0, d.describeTests(f.When)+"时填写"),
-			textIf(len(f.Only) > 0, "仅"+joinWords(f.Only, d.displayName)+"可查看"),
-			textIf(f.Shared != "", "勾选"+d.fieldDisplayName(f.Shared)+"后不再保密"),
+			textIf(f.At != "", "在"+d.DisplayName(f.At)+"填写"),
+			textIf(len(f.When) > 0, d.DescribeTests(f.When)+"时填写"),
+			textIf(len(f.Only) > 0, "仅"+joinWords(f.Only, d.DisplayName)+"可查看"),
+			textIf(f.Shared != "", "勾选"+d.FieldDisplayName(f.Shared)+"后不再保密"),
 		)
 		f.addColumnStatements(&all)
 	}
@@ -149,9 +149,9 @@ func (d *Definition) listStatements() []statement {
 			clock.Title,
 			d.describePeriods(clock.Within),
 			describeBasis(clock.Basis),
-			textIf(clock.From != "", "从"+d.fieldDisplayName(clock.From)+"起算"),
-			textIf(clock.Until != "", "截止日期为"+d.fieldDisplayName(clock.Until)),
-			textIf(clock.Late != nil, "超期告知"+d.describeWho(late.Who)+"："+late.Why),
+			textIf(clock.From != "", "从"+d.FieldDisplayName(clock.From)+"起算"),
+			textIf(clock.Until != "", "截止日期为"+d.FieldDisplayName(clock.Until)),
+			textIf(clock.Late != nil, "超期告知"+d.DescribeWho(late.Who)+"："+late.Why),
 			textIf(clock.Lapses != "", "超期失效："+clock.Lapses),
 		)
 	}
@@ -164,8 +164,8 @@ func (d *Definition) listStatements() []statement {
 
 // addLineStatements appends the descriptions of a line and of its settings, for Differences.
 func (d *Definition) addLineStatements(all *statements, l Line) {
-	what := d.displayName(l.Name)
-	all.add(l.Name, what, d.describeCondition(l.When)+d.describeLine(l))
+	what := d.DisplayName(l.Name)
+	all.add(l.Name, what, d.DescribeCondition(l.When)+d.DescribeLine(l))
 	more := func(key, part string, says ...string) { all.add(l.Name+"/"+key, what+"的"+part, says...) }
 	more("!nonbinding", "意见仅供参考的原因", l.Nonbinding)
 	more("!unapproved", "无需审批的原因", l.Unapproved)
@@ -178,7 +178,7 @@ func (d *Definition) addLineStatements(all *statements, l Line) {
 	case l.Wait != nil:
 		more("basis", "依据", describeBasis(l.Wait.Basis))
 	case l.Issue != nil:
-		more("means", "含义", letterWords[d.letterMeaning(l)])
+		more("means", "含义", LetterWords[d.letterMeaning(l)])
 		more(
 			"!text",
 			"内容",
@@ -186,7 +186,7 @@ func (d *Definition) addLineStatements(all *statements, l Line) {
 			d.describeText(l.Issue.Text),
 			d.describeText(l.Issue.Signed),
 			textIf(l.Issue.Applicant, "居民可凭查询码查看"),
-			textIf(len(l.Issue.Encloses) > 0, "附"+joinWords(l.Issue.Encloses, d.fieldDisplayName)),
+			textIf(len(l.Issue.Encloses) > 0, "附"+joinWords(l.Issue.Encloses, d.FieldDisplayName)),
 		)
 	case l.Every != nil:
 		more("basis", "依据", describeBasis(l.Every.Basis))
@@ -194,18 +194,18 @@ func (d *Definition) addLineStatements(all *statements, l Line) {
 		more(
 			"!fields",
 			"字段",
-			joinWords(l.Enter.Fields, d.fieldDisplayName),
+			joinWords(l.Enter.Fields, d.FieldDisplayName),
 			textIf(l.Enter.Filer, "发起人"),
 			textIf(l.Enter.Approver, "审批人"),
 		)
 		more("otherwise", "中途结束时的状态", l.Enter.Otherwise)
-		more("!readers", "查看范围", readersWords[l.Enter.Readers], joinWords(l.Enter.Posts, procedure.Role.Title))
-		more("!key", "合并规则", keyWords[l.Enter.Key],
-			textIf(l.Enter.KeyField != "", d.fieldDisplayName(l.Enter.KeyField)))
+		more("!readers", "查看范围", ReadersWords[l.Enter.Readers], joinWords(l.Enter.Posts, procedure.Role.Title))
+		more("!key", "合并规则", KeyWords[l.Enter.Key],
+			textIf(l.Enter.KeyField != "", d.FieldDisplayName(l.Enter.KeyField)))
 	case l.Clock != nil:
 		more("why", "事由", l.Clock.Why)
 	case l.Call != nil:
-		more("who", "发送失败时的办理人", d.describeWho(l.Call.Who))
+		more("who", "发送失败时的办理人", d.DescribeWho(l.Call.Who))
 	case l.Open != nil:
 		more(linkedKindKey, "事项", d.describeChildInputs(*l.Open)...)
 	case l.Ask != nil:
@@ -219,7 +219,7 @@ func (d *Definition) addLineStatements(all *statements, l Line) {
 			textIf(s.Corrects, "可修改申请表"),
 			textIf(s.Binding, "不可撤回"),
 			textIf(s.Internal, "不向居民显示"),
-			textIf(s.Above != nil, "超期上报"+d.describeWho(*cmp.Or(s.Above, &d.Above))),
+			textIf(s.Above != nil, "超期上报"+d.DescribeWho(*cmp.Or(s.Above, &d.Above))),
 		)
 
 		more("basis", "依据", describeBasis(s.Basis))
@@ -243,5 +243,59 @@ func (d *Definition) addLineStatements(all *statements, l Line) {
 				textIf(a.Resident != "", "居民可自行答复："+a.Resident),
 			)
 		}
+	}
+}
+
+func (f Field) describeType() string {
+	var details []string
+	if f.Places > 0 {
+		details = append(details, procedure.NumberText(int64(f.Places), 0, "位小数"))
+	}
+	if f.Unit != "" {
+		details = append(details, f.Unit)
+	}
+	if f.Happened != "" {
+		details = append(details, f.Happened.Title())
+	}
+	if f.Lists != "" {
+		details = append(details, "须包含指定人员")
+	}
+	if f.Unique {
+		details = append(details, "各行不得重复")
+	}
+
+	if f.Invoice != "" {
+		details = append(details, "按"+InvoicePartTitles[f.Invoice]+"查重")
+	}
+	if f.Unprinted {
+		details = append(details, "不在文书中打印")
+	}
+	if f.Least > 0 {
+		details = append(details, "下限 "+f.FormatNumber(f.Least))
+	}
+
+	return TypeWords[f.Type] + textIf(len(details) > 0, "（"+strings.Join(details, "，")+"）")
+}
+
+func (f Field) describeChoices() string {
+	return joinWords(f.Choices, func(c Choice) string { return c.Title + textIf(c.Group != "", "（"+c.Group+"）") })
+}
+
+// addColumnStatements adds to all a description of each column of the table f and of their order, for
+// comparing two versions.
+func (f Field) addColumnStatements(all *statements) {
+	key, what := "field "+f.Name, "字段「"+f.Title+"」"
+	all.add(key+"/columns", what+"的列设置", joinWords(f.Columns, func(c Field) string { return c.Title }))
+	for _, c := range f.Columns {
+		all.add(
+			key+"/!"+c.Name,
+			what+"的「"+c.Title+"」列",
+			c.Title,
+			c.describeType(),
+			c.describeChoices(),
+			textIf(c.Optional, "选填"),
+			c.Help,
+			textIf(c.Most > 0, "上限 "+c.FormatNumber(c.Most)),
+		)
 	}
 }

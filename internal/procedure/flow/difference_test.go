@@ -6,20 +6,13 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-func TestNoCommaFollowsASentenceInADifference(t *testing.T) {
-	t.Parallel()
-	var all statements
-	all.add("summary", "说明", "可以补假。", "", "1 日", "诊断书")
-	require.Equal(t, "可以补假。1 日，诊断书", all[0].says)
-}
-
 func TestOnlyTheProcedureThatALineOpensIsALinkedDifference(t *testing.T) {
 	t.Parallel()
 	plain := Template("simple")
 	first := Template("simple")
 	second := Template("simple")
-	first.insert("done", Line{Name: "child", Open: &Open{Kind: "first"}})
-	second.insert("done", Line{Name: "child", Open: &Open{Kind: "second"}})
+	Insert(first, "done", Line{Name: "child", Open: &Open{Kind: "first"}})
+	Insert(second, "done", Line{Name: "child", Open: &Open{Kind: "second"}})
 	second.Name = "另一事项"
 
 	for name, c := range map[string]struct {

@@ -11,7 +11,7 @@ import (
 // disclosureWarnings returns the messages of the warnings about private fields, by field.
 func disclosureWarnings(d *Definition) map[string]string {
 	found := map[string]string{}
-	for _, w := range d.Warnings(func(procedure.Seat) (int, int) { return 1, 0 }) {
+	for _, w := range Warnings(d, func(procedure.Seat) (int, int) { return 1, 0 }) {
 		if w.Code == "private.derived" {
 			found[w.Field] = w.Message
 		}

@@ -27,7 +27,7 @@ func (e Every) FirstDay(day string, today calendar.Date) calendar.Date {
 
 // LastDay returns the day on which period n ends if the periods count from the day first.
 func (e Every) LastDay(first calendar.Date, n int) calendar.Date {
-	return Gap{N: n * e.Period.N, Unit: e.Period.Unit}.addTo(first)
+	return Gap{N: n * e.Period.N, Unit: e.Period.Unit}.AddTo(first)
 }
 
 // DescribePeriod returns the subject of the tasks of period n.
@@ -49,7 +49,7 @@ func (d *Definition) compilePeriodRuns(p *procedure.Procedure) {
 		}
 		if stage, _ := p.Stage(name); stage.Pays != nil {
 			isAsked := func(field string) bool { return slices.Contains(stage.Asks, field) }
-			isTypedByPayer := slices.ContainsFunc(d.withSources([]string{stage.Pays.Amount}), isAsked)
+			isTypedByPayer := slices.ContainsFunc(d.WithSources([]string{stage.Pays.Amount}), isAsked)
 			stage.Pays.IsByPeriod = d.HasPeriodAmounts() && !isTypedByPayer
 		}
 	}
@@ -58,8 +58,8 @@ func (d *Definition) compilePeriodRuns(p *procedure.Procedure) {
 // repetitionOf returns the line `every` whose periods each begin with a stage and have no other, or nil. That stage is
 // certain to be asked for each period that has ended.
 func (d *Definition) repetitionOf(stage string) *Line {
-	mayLeave := func(l Line) bool { return !l.writesOrSends() }
-	around := d.enclosingLists(stage)
+	mayLeave := func(l Line) bool { return !l.WritesOrSends() }
+	around := d.EnclosingLists(stage)
 	if len(around) == 0 || around[len(around)-1].line.Every == nil {
 		return nil
 	}
@@ -70,4 +70,11 @@ func (d *Definition) repetitionOf(stage string) *Line {
 		return nil
 	}
 	return l
+}
+
+// IsPeriodic reports whether l is inside a list that is repeated in each period.
+func (d *Definition) IsPeriodic(l Line) bool {
+	return slices.ContainsFunc(d.EnclosingLists(l.Name), func(outer EnclosingList) bool {
+		return outer.line.Every != nil
+	})
 }

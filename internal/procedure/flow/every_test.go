@@ -28,5 +28,5 @@ func TestPeriodsFromAFieldNeedADate(t *testing.T) {
 	t.Parallel()
 	d := Template("pairing")
 	d.Line("halves").Every.From = "partner"
-	require.Contains(t, codes(Check(d).Flaws), "order.every halves")
+	require.Contains(t, Codes(Check(d).Flaws), "order.every halves")
 }

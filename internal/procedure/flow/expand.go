@@ -17,9 +17,9 @@ import (
 
 // An added line has the name of the line that it belongs to, and one of these suffixes.
 const (
-	supplySuffix  = "_supply"
-	droppedSuffix = "_dropped"
-	lapsedSuffix  = "_lapsed"
+	SupplySuffix  = "_supply"
+	DroppedSuffix = "_dropped"
+	LapsedSuffix  = "_lapsed"
 	hearingSuffix = "_hearing"
 	passedSuffix  = "_passed"
 	letterSuffix  = "_letter"
@@ -41,14 +41,14 @@ func (d *Definition) Expand() *Definition {
 		return d
 	}
 
-	out := d.clone()
+	out := d.Clone()
 	out.rewriteLists(out.expandHearings)
 	out.rewriteLists(bypassObjectionStages)
 	out.expandSupplements()
 	out.expandLetters()
 
 	for _, l := range out.Lines() {
-		if l.isUnsigned() {
+		if l.IsUnsigned() {
 			out.signByDefault(l)
 		}
 	}
@@ -56,10 +56,10 @@ func (d *Definition) Expand() *Definition {
 	return out
 }
 
-// clone returns a deep copy of d.
-func (d *Definition) clone() *Definition {
+// Clone returns a deep copy of d.
+func (d *Definition) Clone() *Definition {
 	out := &Definition{PostTitles: d.PostTitles, Children: d.Children}
-	if err := json.Unmarshal(mustMarshal(d), out); err != nil {
+	if err := json.Unmarshal(MustMarshal(d), out); err != nil {
 		panic(err) // it was encoded from the same type
 	}
 	return out
@@ -69,7 +69,7 @@ func (d *Definition) needsExpanding() bool {
 	declared := d.DeclaresMeanings()
 	for _, list := range d.allLists() {
 		for i, l := range list {
-			if l.hasShorthand() || (declared && (l.isUnsigned() || needsBypass(list, i))) {
+			if l.hasShorthand() || (declared && (l.IsUnsigned() || needsBypass(list, i))) {
 				return true
 			}
 		}
@@ -124,7 +124,7 @@ func (d *Definition) expandHearings(list []Line) (out []Line) {
 		h, name := l.Show.Hearing, l.Name+hearingSuffix
 		l.Show.Hearing, l.Show.Objections = nil, name
 		out = append(out, Line{Name: name, Ask: h.newStage(l.Name, segment)})
-		isSamePost := func(stage string) bool { return d.Stage(stage) != nil && equalJSON(d.Stage(stage).Who, h.Who) }
+		isSamePost := func(stage string) bool { return d.Stage(stage) != nil && EqualJSON(d.Stage(stage).Who, h.Who) }
 		d.addReader(name, func(f Field) bool { return slices.ContainsFunc(f.Only, isSamePost) })
 	}
 	return out
@@ -184,14 +184,14 @@ func (d *Definition) addReader(stage string, is func(Field) bool) {
 	}
 }
 
-// skipsIntoObjections reports whether a case that passes over the display list[i] comes to the stage
+// SkipsIntoObjections reports whether a case that passes over the display list[i] comes to the stage
 // for its objections.
-func skipsIntoObjections(list []Line, i int) bool {
-	stage := list[i].objectionStage()
-	return stage != "" && len(list[i].When) > 0 && lineIndex(list, stage) == i+1
+func SkipsIntoObjections(list []Line, i int) bool {
+	stage := list[i].ObjectionStage()
+	return stage != "" && len(list[i].When) > 0 && LineIndex(list, stage) == i+1
 }
 
-func needsBypass(list []Line, i int) bool { return skipsIntoObjections(list, i) && i+2 < len(list) }
+func needsBypass(list []Line, i int) bool { return SkipsIntoObjections(list, i) && i+2 < len(list) }
 
 // bypassObjectionStages returns list with a jump over each stage for objections whose display can be passed over.
 func bypassObjectionStages(list []Line) (out []Line) {
@@ -218,8 +218,8 @@ func (d *Definition) expandSupplements() {
 		first = cmp.Or(first, l.Name)
 		supply := d.newSupplyLine(*l, d.findResumption(*l), first)
 		isAlike := func(o Line) bool {
-			return equalJSON(o.Ask.Answers, supply.Ask.Answers) && equalJSON(o.Ask.Within, supply.Ask.Within) &&
-				equalJSON(o.Ask.Who, supply.Ask.Who)
+			return EqualJSON(o.Ask.Answers, supply.Ask.Answers) && EqualJSON(o.Ask.Within, supply.Ask.Within) &&
+				EqualJSON(o.Ask.Who, supply.Ask.Who)
 		}
 		if findFirst(added, isAlike) == nil {
 			added = append(added, supply)
@@ -233,7 +233,7 @@ func (d *Definition) expandSupplements() {
 			Means:     MeansReturn,
 			Opinion:   true,
 			Told:      d.Public,
-			SkipsForm: d.submitsForm(*l),
+			SkipsForm: d.SubmitsForm(*l),
 			Then:      findFirst(added, isAlike).Name,
 		}
 
@@ -245,21 +245,14 @@ func (d *Definition) expandSupplements() {
 	}
 
 	d.Order = slices.Concat(d.Order, added, []Line{
-		{Name: first + droppedSuffix, End: &End{State: procedure.Withdrawn, Text: "申请人不再申请"}},
+		{Name: first + DroppedSuffix, End: &End{State: procedure.Withdrawn, Text: "申请人不再申请"}},
 	})
 	if d.Public {
 		d.Order = append(d.Order, Line{
-			Name: first + lapsedSuffix,
+			Name: first + LapsedSuffix,
 			End:  &End{State: procedure.Withdrawn, Text: "到期没有补正，不再办理；需要的可以重新申请"},
 		})
 	}
-}
-
-// belongsToSupplement reports whether l has the name of a line that expandSupplements adds. Parts of these lines may be
-// unreachable, because the ways out of a supplement (补正) depend on whether the case has paid money.
-func (l Line) belongsToSupplement() bool {
-	return strings.HasSuffix(l.Name, supplySuffix) || strings.HasSuffix(l.Name, droppedSuffix) ||
-		strings.HasSuffix(l.Name, lapsedSuffix)
 }
 
 // findResumption returns the line at which a case goes on after the correction that the stage asking has asked for. By
@@ -270,29 +263,29 @@ func (d *Definition) findResumption(asking Line) string {
 		return asking.Ask.Supplement.Then
 	}
 
-	own := lineIndex(d.Order, asking.Name)
-	if outer := d.enclosingLists(asking.Name); len(outer) > 0 {
-		own = lineIndex(d.Order, outer[0].line.Name)
+	own := LineIndex(d.Order, asking.Name)
+	if outer := d.EnclosingLists(asking.Name); len(outer) > 0 {
+		own = LineIndex(d.Order, outer[0].line.Name)
 	}
 	if own < 0 { // a draft whose lines have no names yet
 		return asking.Name
 	}
 
 	first := own
-	isPastFirst := func(name string) bool { return name != "" && lineIndex(d.Order[first+1:own+1], name) >= 0 }
+	isPastFirst := func(name string) bool { return name != "" && LineIndex(d.Order[first+1:own+1], name) >= 0 }
 	jumpsOver := func(l *Line) bool {
 		s := cmp.Or(l.Ask, &Stage{})
 		return isPastFirst(l.Go) || isPastFirst(s.Silence) ||
 			slices.ContainsFunc(s.Answers, func(a Answer) bool { return isPastFirst(a.Then) })
 	}
 
-	isFinal := func(l *Line) bool { return l.Phase != "" || l.Ask.recordsPayment() }
+	isFinal := func(l *Line) bool { return l.Phase != "" || l.Ask.RecordsPayment() }
 	for i := own - 1; i >= 0; i-- {
-		lines := flattenLines(d.Order[i : i+1])
+		lines := FlattenLines(d.Order[i : i+1])
 		if slices.ContainsFunc(lines, isFinal) {
 			break
 		}
-		if slices.ContainsFunc(lines, asksConsent) || slices.ContainsFunc(lines, jumpsOver) {
+		if slices.ContainsFunc(lines, AsksConsent) || slices.ContainsFunc(lines, jumpsOver) {
 			first = i
 		}
 	}
@@ -319,12 +312,12 @@ func (d *Definition) newSupplyLine(asking Line, then, first string) Line {
 		Means:     MeansDone,
 		Opinion:   true,
 		SkipsForm: true,
-		Then:      first + droppedSuffix,
+		Then:      first + DroppedSuffix,
 	}
 
 	var paid []Test
 	for _, l := range d.Lines() {
-		if !l.Ask.recordsPayment() || !d.isLater(asking.Name, l.Name) {
+		if !l.Ask.RecordsPayment() || !d.IsLater(asking.Name, l.Name) {
 			continue
 		}
 		paying := slices.DeleteFunc(slices.Clone(l.Ask.Answers), func(a Answer) bool { return !a.Pays })
@@ -361,9 +354,9 @@ func (d *Definition) newSupplyLine(asking Line, then, first string) Line {
 
 	if d.Public {
 		s.Does = "跟进申请人的补正；申请人可以自己补，也可以请工作人员代办"
-		s.Silence, s.SilenceWhen = first+lapsedSuffix, drop.When
+		s.Silence, s.SilenceWhen = first+LapsedSuffix, drop.When
 	}
-	return Line{Name: asking.Name + supplySuffix, Ask: s}
+	return Line{Name: asking.Name + SupplySuffix, Ask: s}
 }
 
 // supplementHolder returns who has the task of correcting an application. For a resident that is the post which takes
@@ -427,7 +420,7 @@ func (d *Definition) closingIssue(end *End) *Issue {
 		matter = variableFor(CaseTitle)
 	}
 	text := "您于{case.filed}提交的「" + matter + "」（编号 {case.number}），"
-	if end.turnsDown() {
+	if end.TurnsDown() {
 		result := map[procedure.CaseState]string{
 			procedure.Rejected: "不予批准",
 			procedure.Refused:  "不予受理",

@@ -19,28 +19,6 @@ const maxStates = 40_000
 // maxFilled bounds the number of filled-in forms explored, because a correction can turn any form into any other.
 const maxFilled = 120_000
 
-// Way is one path through a definition, from the filing to an end.
-type Way struct {
-	Form    Values // the form as filed
-	Steps   []Step
-	End     string // the line that ends the case
-	Overdue string // a clock that is left to run out on this path
-	Raced   bool   // the result depends on timing: a clock runs out, or the path leaves lanes that race each other
-}
-
-// Step is an action at a stage, or the end of a linked case. A step without an answer means that the lanes of
-// its line are left.
-type Step struct {
-	Line string
-	Result
-	Form Values // the form as it is after a stage that fills it in; nil: it does not
-	// Totals are the sums that all units and periods are assumed to have entered when the lists around the stage end.
-	Totals Values
-	// CutOff says that the lanes are left by one that has only waited.
-	CutOff bool
-	Early  bool // it begins a change before the execution
-}
-
 // clockState is the state of a clock; the zero value means not started.
 type clockState byte
 
@@ -131,7 +109,7 @@ type explorer struct {
 	compiled    procedure.Procedure // fixed once the search has begun, since caches derive from it
 	judges      bool                // it follows the verdict of each path
 	amounts     []string            // the fields that it may pay, if it follows effects
-	tiers       map[string][]tier   // keyed by paying stage, if it follows effects
+	tiers       map[string][]Tier   // keyed by paying stage, if it follows effects
 	says        map[string]Meaning  // what each line announces, if it follows effects
 	conditions  []Test
 	tested      []string           // names whose value matters
@@ -174,24 +152,24 @@ func newExplorer(c *checker) *explorer {
 	}
 
 	for _, l := range c.d.Lines() {
-		e.needed = append(e.needed, c.d.requiredNames(*l)...)
-		e.conditions = append(e.conditions, flattenTests(c.d.testsOf(*l))...)
+		e.needed = append(e.needed, requiredNames(c.d, *l)...)
+		e.conditions = append(e.conditions, FlattenTests(c.d.TestsOf(*l))...)
 	}
 	for _, f := range c.d.Form {
-		e.conditions = slices.Concat(e.conditions, f.When, flattenTests(f.bandTests()))
+		e.conditions = slices.Concat(e.conditions, f.When, FlattenTests(f.BandTests()))
 	}
 
 	if c.source != nil {
-		e.amounts = slices.DeleteFunc(c.d.paidAmounts(), func(name string) bool { return c.d.Field(name) == nil })
-		e.says = c.d.announcements()
-		e.tiers = c.d.tiersByPayment()
+		e.amounts = slices.DeleteFunc(c.d.PaidAmounts(), func(name string) bool { return c.d.Field(name) == nil })
+		e.says = announcements(c.d)
+		e.tiers = tiersByPayment(c.d)
 	}
 
-	e.tested, e.groups = namesIn(e.conditions...), c.d.groupFields(e.conditions)
+	e.tested, e.groups = NamesIn(e.conditions...), groupFields(c.d, e.conditions)
 	e.trackComputed()
-	e.needed = append(e.needed, executing)
+	e.needed = append(e.needed, ExecutingFlag)
 	for _, l := range c.d.Lines() { // what a document can quote depends on the answer
-		e.tested = append(e.tested, c.d.quotedStages(*l)...)
+		e.tested = append(e.tested, c.d.QuotedStages(*l)...)
 	}
 
 	for _, f := range slices.Backward(c.d.Form) { // a bound decides what the tests of a field can find
@@ -218,7 +196,7 @@ func (e *explorer) isRelevant(name string) bool {
 func (e *explorer) exploreAllFilings() (all []trail) {
 	var filings []trail
 	filed := effects{
-		raised: slices.DeleteFunc(slices.Clone(e.amounts), func(name string) bool { return !e.d.isFiledField(name) }),
+		raised: slices.DeleteFunc(slices.Clone(e.amounts), func(name string) bool { return !e.d.IsFiledField(name) }),
 	}
 	for _, form := range e.sampleForms(nil, "") {
 		filings = append(filings, trail{
@@ -234,7 +212,7 @@ func (e *explorer) exploreAllFilings() (all []trail) {
 	}
 
 	all = e.exploreEarlyChanges(filings)
-	if e.d.isCorrectable() || e.d.isRevisable() { // each filing leads to the states of all others
+	if e.d.IsCorrectable() || isRevisable(e.d) { // each filing leads to the states of all others
 		all = append(all, e.exploreFrom(e.d.Order, filings, true)...)
 		e.exploreFrom(e.d.Order, e.rewinds, true) // only for its flaws: no sample form takes these paths
 		return all
@@ -338,7 +316,7 @@ func (e *explorer) exploreFrom(list []Line, beginnings []trail, top bool) []trai
 			continue
 		}
 
-		values = n.form.appendWith(values[:0], n.Known)
+		values = n.form.AppendWith(values[:0], n.Known)
 		trails := e.exploreLine(list, *n.state, values)
 		n.edges = make([]edge, len(trails))
 		for i, t := range trails {
@@ -475,7 +453,7 @@ func collectTrails(nodes []*node) (all []trail) {
 func (e *explorer) selectCoveringTrails(all []trail) (few []trail) {
 	unusual := func(t trail) (n int) {
 		if t.end == "" || e.d.Line(t.end).End.State != procedure.Completed {
-			n = maxLines
+			n = MaxLines
 		}
 		for _, mark := range t.marks {
 			n += strings.Count(mark, "!")
@@ -504,8 +482,8 @@ func (e *explorer) reportUnreachable(list []Line) {
 	for i, l := range list {
 		e.locateAtLine(l)
 		switch {
-		case l.belongsToSupplement():
-		case !e.reached[l.Name] && l.isAnytime():
+		case belongsToSupplement(l):
+		case !e.reached[l.Name] && l.IsAnytime():
 			e.addFlaw("order.unreachable", "本环节须在转入执行后发起。请在批准之后添加「转入执行」步骤")
 		case !e.reached[l.Name] && (i == 0 || e.reached[list[i-1].Name]):
 			e.addFlaw("order.unreachable", "没有哪条路会走到这一步")

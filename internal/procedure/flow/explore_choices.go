@@ -14,9 +14,9 @@ import (
 // irrelevant field is asked. With too many combinations it returns nil and uses up the budget of states, so that the
 // definition is refused as too large.
 func (e *explorer) sampleSelections(f Field) (all []Value) {
-	tests := slicex.FlatMap(e.d.Lines(), func(l *Line) []Test { return flattenTests(e.d.testsOf(*l)) })
+	tests := slicex.FlatMap(e.d.Lines(), func(l *Line) []Test { return FlattenTests(e.d.TestsOf(*l)) })
 	for _, o := range e.d.Form {
-		tests = append(tests, flattenTests(o.bandTests())...)
+		tests = append(tests, FlattenTests(o.BandTests())...)
 		if e.isRelevant(o.Name) {
 			tests = append(tests, o.When...)
 		}
@@ -27,7 +27,7 @@ func (e *explorer) sampleSelections(f Field) (all []Value) {
 		met[c] = new(big.Int)
 		for i, t := range tests {
 			met[c].SetBit(met[c], i,
-				uint(countTrue(t.Of == f.Name && Values{f.valueOfChoices([]Choice{c})}.meetsIgnoringNot(t))))
+				uint(countTrue(t.Of == f.Name && Values{f.ValueOfChoices([]Choice{c})}.MeetsIgnoringNot(t))))
 		}
 	}
 
@@ -38,7 +38,7 @@ func (e *explorer) sampleSelections(f Field) (all []Value) {
 
 	// Breadth first, so each combination is found with the fewest options.
 	found, seen := []selection{{met: new(big.Int)}}, map[string]bool{}
-	for i := 0; i < len(found) && int64(len(found[i].chosen)) < f.limit(); i++ {
+	for i := 0; i < len(found) && int64(len(found[i].chosen)) < f.Limit(); i++ {
 		for _, c := range f.Choices {
 			if both := new(big.Int).Or(found[i].met, met[c]); !seen[both.String()] {
 				found = append(found, selection{append(slices.Clip(found[i].chosen), c), both})
@@ -59,7 +59,7 @@ func (e *explorer) sampleSelections(f Field) (all []Value) {
 			}
 		}
 		if int64(len(s.chosen)) >= f.Least {
-			all = append(all, f.valueOfChoices(s.chosen))
+			all = append(all, f.ValueOfChoices(s.chosen))
 		}
 	}
 

@@ -81,9 +81,9 @@ func (e *explorer) applyClockActs(s state, acts ...Act) state {
 		case a.Do == Stop:
 			is = clockStopped
 		case was == clockPaused && (a.Do == Start || a.Do == Extend):
-			e.addFlaw("clock.held", "%s仍处于暂停状态，须先恢复", e.d.clockDisplayName(a.Clock))
+			e.addFlaw("clock.held", "%s仍处于暂停状态，须先恢复", e.d.ClockDisplayName(a.Clock))
 		case a.Do != Start && was != clockRunning && was != clockPaused:
-			e.addFlaw("clock.lost", "到达本步骤时，%s可能尚未起算或已结束", e.d.clockDisplayName(a.Clock))
+			e.addFlaw("clock.lost", "到达本步骤时，%s可能尚未起算或已结束", e.d.ClockDisplayName(a.Clock))
 		case a.Do == Pause:
 			is = clockPaused
 		}

@@ -22,7 +22,7 @@ func hasManyMarks(nodes []*node) bool {
 // extendTrail extends a trail that ends at n, preferring lines and answers that are not in passed, and adds those it
 // covers to passed. It returns the trail with its new last node.
 func extendTrail(t trail, n *node, passed markSet) (trail, *node) {
-	for last := t; n.onward != nil && len(t.steps) < maxLines; {
+	for last := t; n.onward != nil && len(t.steps) < MaxLines; {
 		passed.add(last.marks)
 		next := findFirst(n.edges, func(e edge) bool { return e.to.ends && passed.lacksAny(e.marks) })
 		if next == nil {

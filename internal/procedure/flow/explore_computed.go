@@ -15,30 +15,19 @@ import (
 // tied to its source fields. It has no model of table rows and identity numbers, so a field that is computed from them
 // is a free variable within the range that they allow.
 
-// hasUnmodelledSource reports whether f is computed from a table's rows, ticked choices or an identity number, of which
-// the explorer has no model.
-func (d *Definition) hasUnmodelledSource(f Field) bool {
-	if f.Computed == nil || len(f.Computed.Of) == 0 {
-		return false
-	}
-	source := d.Field(f.Computed.Of[0])
-	return source.Type == procedure.FieldRows || source.Type == procedure.FieldChoices ||
-		source.Type == procedure.FieldID
-}
-
 // linkedFields returns the number and date fields that the solver must choose together with the computed field f.
-func (d *Definition) linkedFields(f Field) (names []string) {
+func linkedFields(d *Definition, f Field) (names []string) {
 	if f.Type == procedure.FieldDate && f.Computed != nil {
 		names = append(names, FiledOn)
 	}
-	for _, name := range f.sources() {
+	for _, name := range f.Sources() {
 		switch source := d.Field(name); source.Type {
 		case procedure.FieldDate:
 			names = append(names, name, FiledOn)
 		case procedure.FieldNumber, procedure.FieldMoney:
 			names = append(names, name)
 		case procedure.FieldRows:
-			if rows := d.rowCountField(name); rows != nil {
+			if rows := rowCountField(d, name); rows != nil {
 				names = append(names, rows.Name)
 			}
 		}
@@ -47,8 +36,8 @@ func (d *Definition) linkedFields(f Field) (names []string) {
 }
 
 // rowCountField returns the computed field that counts the rows of a table, or nil.
-func (d *Definition) rowCountField(rows string) *Field {
-	return findFirst(d.Form, func(f Field) bool { return f.op() == OpCount && f.Computed.Of[0] == rows })
+func rowCountField(d *Definition, rows string) *Field {
+	return findFirst(d.Form, func(f Field) bool { return f.Op() == OpCount && f.Computed.Of[0] == rows })
 }
 
 // trackComputed adds computed fields and their sources to e.tested, and to e.summands the sources for
@@ -56,11 +45,11 @@ func (d *Definition) rowCountField(rows string) *Field {
 func (e *explorer) trackComputed() {
 	var more []string
 	for _, f := range e.d.Form {
-		if f.Computed != nil && f.op() != OpSum {
-			e.tested = append(e.tested, e.d.linkedFields(f)...)
+		if f.Computed != nil && f.Op() != OpSum {
+			e.tested = append(e.tested, linkedFields(e.d, f)...)
 		}
 		if f.Computed != nil {
-			more = append(append(more, f.Name), f.sources()...)
+			more = append(append(more, f.Name), f.Sources()...)
 		}
 		if f.Computed != nil && f.Within != "" {
 			e.tested = append(e.tested, f.Within)
@@ -81,26 +70,26 @@ func (e *explorer) trackComputed() {
 // computedSlot returns how the solver treats a field that this or a later stage computes: as a fixed value, as empty,
 // or as following from its sources. form has the choices, rows and identity numbers.
 func (e *explorer) computedSlot(g *group, f Field, form Values, stage string) fieldSlot {
-	later := e.d.isLater(f.At, stage)
+	later := e.d.IsLater(f.At, stage)
 	slot := fieldSlot{
 		free:      true,
 		validated: true,
 		later:     later,
 		computed:  true,
-		optional: (f.Optional && slices.Contains([]Op{OpQuotient, OpAge, OpDays, OpBands}, f.op()) &&
-			!e.d.hasUnmodelledSource(f)) ||
+		optional: (f.Optional && slices.Contains([]Op{OpQuotient, OpAge, OpDays, OpBands}, f.Op()) &&
+			!e.d.HasUnmodelledSource(f)) ||
 			(later && len(f.When) > 0),
 	}
 
-	for _, t := range flattenTests(f.bandTests()) {
-		if source := e.d.Field(t.Of); g.index(t.Of) >= 0 || e.d.isLater(source.At, stage) {
+	for _, t := range FlattenTests(f.BandTests()) {
+		if source := e.d.Field(t.Of); g.index(t.Of) >= 0 || e.d.IsLater(source.At, stage) {
 			slot.known += "?"
 		} else {
-			slot.known += strconv.Itoa(countTrue(form.meetsIgnoringNot(t)))
+			slot.known += strconv.Itoa(countTrue(form.MeetsIgnoringNot(t)))
 		}
 	}
 
-	if !e.d.hasUnmodelledSource(f) {
+	if !e.d.HasUnmodelledSource(f) {
 		return slot
 	}
 
@@ -110,7 +99,7 @@ func (e *explorer) computedSlot(g *group, f Field, form Values, stage string) fi
 	case later:
 		slot.computed = !source.Optional && len(source.When) == 0 // otherwise there may be no rows
 	case form.Get(source.Name).Is == "" && source.Type == procedure.FieldID:
-		return fieldSlot{value: missing}
+		return fieldSlot{value: NoNumber}
 	case form.Get(source.Name).Is == "":
 		return fieldSlot{value: 0, validated: true}
 	}
@@ -123,20 +112,20 @@ func (e *explorer) computedSlot(g *group, f Field, form Values, stage string) fi
 func (g *group) withoutUncomputable(slots []fieldSlot) []fieldSlot {
 	for v, f := range g.fields {
 		empty := func(name string) bool { return g.index(name) >= 0 && slots[g.index(name)].isEmpty() }
-		if slots[v].computed && f.op() != OpSum && slices.ContainsFunc(f.Computed.Of, empty) {
+		if slots[v].computed && f.Op() != OpSum && slices.ContainsFunc(f.Computed.Of, empty) {
 			slots = slices.Clone(slots)
-			slots[v] = fieldSlot{value: missing, later: slots[v].later}
+			slots[v] = fieldSlot{value: NoNumber, later: slots[v].later}
 		}
 	}
 	return slots
 }
 
-func (s fieldSlot) isEmpty() bool { return !s.free && s.value == missing }
+func (s fieldSlot) isEmpty() bool { return !s.free && s.value == NoNumber }
 
 // withComputed returns the system with the constraints between computed fields and their sources, except for bands.
 func (g *group) withComputed(system solver.System, slots []fieldSlot, at func(name string) int) solver.System {
 	for v, f := range g.fields {
-		if !slots[v].computed || f.op() == OpBands {
+		if !slots[v].computed || f.Op() == OpBands {
 			continue
 		}
 
@@ -148,41 +137,41 @@ func (g *group) withComputed(system solver.System, slots []fieldSlot, at func(na
 		}
 
 		switch {
-		case g.d.hasUnmodelledSource(f):
+		case g.d.HasUnmodelledSource(f):
 			system = g.withRows(system, f, at)
-		case slots[v].isEmpty() && f.op() == OpQuotient:
+		case slots[v].isEmpty() && f.Op() == OpQuotient:
 			system = system.WithBounds(in[1], 0, 0)
-		case slots[v].isEmpty() && f.op() == OpDays:
+		case slots[v].isEmpty() && f.Op() == OpDays:
 			system = system.WithRule(solver.AtLeastAfter(in[0], in[1], solver.Span{Days: 1}))
-		case f.op() == OpDays:
+		case f.Op() == OpDays:
 			system = system.WithRule(solver.AtLeastAfter(in[1], in[0], solver.Span{}))
 			system.Formulas = append(system.Formulas, solver.Formula{
 				Op:    solver.Days,
 				Out:   v,
 				In:    []int{in[1], in[0]},
-				Apply: func(of []int64) int64 { return countDays(of[1], of[0]) },
+				Apply: func(of []int64) int64 { return CountDays(of[1], of[0]) },
 			})
 		case slots[v].isEmpty():
 			system = system.WithRule(solver.AtLeastAfter(in[0], at(FiledOn), solver.Span{Days: 1}))
-		case f.op() == OpAfter:
-			system.Rules = slices.Concat(system.Rules, solver.ExactlyAfter(v, in[0], f.Computed.Period.toGap().span()))
-		case f.op() == OpAge:
+		case f.Op() == OpAfter:
+			system.Rules = slices.Concat(system.Rules, solver.ExactlyAfter(v, in[0], span(f.Computed.Period.ToGap())))
+		case f.Op() == OpAge:
 			system.Formulas = append(system.Formulas, solver.Formula{
 				Op:    solver.Age,
 				Out:   v,
 				In:    []int{at(FiledOn), in[0]},
-				Apply: func(of []int64) int64 { return age(solver.DayOf(of[1]), solver.DayOf(of[0])) },
+				Apply: func(of []int64) int64 { return AgeOn(solver.DayOf(of[1]), solver.DayOf(of[0])) },
 			})
 		default:
-			if f.op() == OpQuotient {
+			if f.Op() == OpQuotient {
 				system = system.WithBounds(in[1], 1, math.MaxInt64)
 			}
-			apply := g.d.arithmeticFunc(f)
+			apply := g.d.ArithmeticFunc(f)
 			system.Formulas = append(system.Formulas, solver.Formula{
-				Op:    f.op().solverOperator(),
+				Op:    solverOperator(f.Op()),
 				Out:   v,
 				In:    in,
-				Apply: func(of []int64) int64 { n, _ := apply(of); return f.Computed.capResult(n) },
+				Apply: func(of []int64) int64 { n, _ := apply(of); return f.Computed.CapResult(n) },
 				Limit: f.Computed.AtMost,
 			})
 		}
@@ -191,7 +180,7 @@ func (g *group) withComputed(system solver.System, slots []fieldSlot, at func(na
 }
 
 // solverOperator returns what the solver needs to know of an arithmetic operation.
-func (op Op) solverOperator() solver.Operator {
+func solverOperator(op Op) solver.Operator {
 	switch op {
 	case OpSum:
 		return solver.Sum
@@ -208,29 +197,29 @@ func (op Op) solverOperator() solver.Operator {
 func (g *group) withRows(s solver.System, f Field, at func(name string) int) solver.System {
 	rows, v := g.d.Field(f.Computed.Of[0]), at(f.Name)
 	if rows.Type == procedure.FieldChoices {
-		return s.WithBounds(v, max(rows.Least, 1), min(rows.limit(), int64(len(rows.Choices))))
+		return s.WithBounds(v, max(rows.Least, 1), min(rows.Limit(), int64(len(rows.Choices))))
 	}
 	if rows.Type != procedure.FieldRows {
 		return s
 	}
 
-	fewest, column := max(rows.Least, 1), g.d.summedColumn(f.Computed)
+	fewest, column := max(rows.Least, 1), g.d.SummedColumn(f.Computed)
 	if column == nil {
-		return s.WithBounds(v, fewest, rows.limit())
+		return s.WithBounds(v, fewest, rows.Limit())
 	}
-	least, most := column.valueRange()
+	least, most := column.ValueRange()
 	if column.Optional {
 		least = 0
 	}
 
-	if n := g.d.rowCountField(rows.Name); n != nil && at(n.Name) >= 0 {
+	if n := rowCountField(g.d, rows.Name); n != nil && at(n.Name) >= 0 {
 		s = s.WithRule(solver.AtLeastShare(at(n.Name), v, 1, most, false))
 		if least > 0 {
 			s = s.WithRule(solver.AtLeastShare(v, at(n.Name), least, 1, false))
 		}
 	}
 
-	return s.WithBounds(v, fewest*least, rows.limit()*most)
+	return s.WithBounds(v, fewest*least, rows.Limit()*most)
 }
 
 // forEachBand tries every combination of bands for the banded fields from index v on, and calls the function each for
@@ -239,7 +228,7 @@ func (g *group) withRows(s solver.System, f Field, at func(name string) int) sol
 func (g *group) forEachBand(
 	s solver.System, slots []fieldSlot, outcome string, v int, each func(outcome string, s solver.System),
 ) {
-	for v < len(slots) && (!slots[v].computed || g.fields[v].op() != OpBands) {
+	for v < len(slots) && (!slots[v].computed || g.fields[v].Op() != OpBands) {
 		v++
 	}
 
@@ -255,12 +244,12 @@ func (g *group) forEachBand(
 		may, must := true, true
 		for _, t := range b.When {
 			some, surely := false, false
-			for _, leaf := range flattenTests([]Test{t}) {
+			for _, leaf := range FlattenTests([]Test{t}) {
 				met := known[0]
 				known = known[1:]
 				if g.index(leaf.Of) >= 0 {
 					met = outcome[len(slots)+
-						slices.IndexFunc(g.tests, func(o Test) bool { return o.canonicalKey() == leaf.canonicalKey() })]
+						slices.IndexFunc(g.tests, func(o Test) bool { return canonicalKey(o) == canonicalKey(leaf) })]
 				}
 				holds := met != '?' && (met == '1') != leaf.Not
 				some, surely = some || holds || met == '?', surely || holds
@@ -300,7 +289,7 @@ func (g *group) sampleComputedValues(slots []fieldSlot, steps *int) (all [][]int
 		values := s.FindSolution(wanted)
 		for v := range values {
 			if chosen[v].isEmpty() {
-				values[v] = missing
+				values[v] = NoNumber
 			}
 		}
 		if values == nil || tried[fmt.Sprint(values)] {
@@ -323,7 +312,7 @@ func (g *group) sampleComputedValues(slots []fieldSlot, steps *int) (all [][]int
 		limits := g.limitsForLater(slots, steps, func(values []int64) {
 			g.forEachOutcome(now, steps, func(outcome string, s solver.System, chosen []fieldSlot) {
 				for v, n := range values {
-					if n != missing && !chosen[v].isEmpty() {
+					if n != NoNumber && !chosen[v].isEmpty() {
 						s = s.WithBounds(v, n, n)
 					}
 				}
@@ -349,7 +338,7 @@ func (g *group) withEmptySlots(slots []fieldSlot, empty func(v int) bool) []fiel
 	cut := slices.Clone(slots)
 	for v := range cut {
 		if empty(v) {
-			cut[v] = fieldSlot{value: missing}
+			cut[v] = fieldSlot{value: NoNumber}
 		}
 	}
 	return cut
@@ -362,7 +351,7 @@ func (g *group) slotsAfterLaterStages(slots []fieldSlot) (all [][]fieldSlot) {
 		if slots[v].later && !slices.Contains(stages, f.At) {
 			stages = append(stages, f.At)
 			all = append(all, g.withEmptySlots(slots, func(o int) bool {
-				return slots[o].later && g.d.isLater(g.fields[o].At, f.At)
+				return slots[o].later && g.d.IsLater(g.fields[o].At, f.At)
 			}))
 		}
 	}
@@ -385,13 +374,13 @@ func (g *group) limitsForLater(slots []fieldSlot, steps *int, witness func([]int
 	isLater := func(name string) bool { return g.index(name) >= 0 && slots[g.index(name)].later }
 	for _, f := range g.fields {
 		if isLater(f.Name) {
-			read = append(append(read, f.Within), g.d.linkedFields(f)...)
+			read = append(append(read, f.Within), linkedFields(g.d, f)...)
 		}
 	}
 
 	for _, t := range g.tests {
-		if slices.ContainsFunc(namesIn(t), isLater) {
-			read = append(read, namesIn(t)...)
+		if slices.ContainsFunc(NamesIn(t), isLater) {
+			read = append(read, NamesIn(t)...)
 		}
 	}
 
@@ -401,11 +390,11 @@ func (g *group) limitsForLater(slots []fieldSlot, steps *int, witness func([]int
 			values := s.FindSolution(g.usualValue)
 			for v := range values {
 				if f := g.fields[v]; !chosen[v].free || chosen[v].later || !slices.Contains(read, f.Name) {
-					values[v] = missing
+					values[v] = NoNumber
 					continue
 				}
 				for _, n := range []int64{s.Least[v], s.Least[v] - 1, s.Most[v], s.Most[v] + 1} {
-					if pair := [2]int64{int64(v), n}; !g.fields[v].isArtificialLimit(n) && !slices.Contains(all, pair) {
+					if pair := [2]int64{int64(v), n}; !isArtificialLimit(g.fields[v], n) && !slices.Contains(all, pair) {
 						all = append(all, pair)
 					}
 				}
@@ -438,12 +427,12 @@ func (g *group) highestValue(v int, earlier []int64) int64 {
 // is false otherwise.
 func (g *group) usualComputedValue(f Field, earlier []int64) (n int64, ok bool) {
 	switch {
-	case f.op() == OpCases:
+	case f.Op() == OpCases:
 		return 0, true
-	case f.op() == OpCount:
+	case f.Op() == OpCount:
 		return 3, true
-	case slices.ContainsFunc(g.fields, func(o Field) bool { return o.op() == OpAge && o.Computed.Of[0] == f.Name }):
-		return earlier[0] - century*3/5 - 100, true
+	case slices.ContainsFunc(g.fields, func(o Field) bool { return o.Op() == OpAge && o.Computed.Of[0] == f.Name }):
+		return earlier[0] - CenturyDays*3/5 - 100, true
 	}
 	return 0, false
 }
@@ -451,8 +440,8 @@ func (g *group) usualComputedValue(f Field, earlier []int64) (n int64, ok bool) 
 // markBands returns the coverage marks of the bands that apply in a stage's form, and records them as reached.
 func (e *explorer) markBands(form Values, stage string) (marks []string) {
 	for _, f := range e.d.Form {
-		if f.op() == OpBands && f.At == stage && form.Get(f.Name).Is != "" {
-			marks = append(marks, bandMark(f, f.Computed.matchingBand(form)))
+		if f.Op() == OpBands && f.At == stage && form.Get(f.Name).Is != "" {
+			marks = append(marks, bandMark(f, f.Computed.MatchingBand(form)))
 			e.reached[marks[len(marks)-1]] = true
 		}
 	}
@@ -464,14 +453,14 @@ func bandMark(f Field, i int) string { return fmt.Sprint(f.Name, " band ", i) }
 
 func (e *explorer) reportUnreachableBands() {
 	for _, f := range e.d.Form {
-		if f.op() != OpBands || (f.At != "" && !e.reached[f.At]) {
+		if f.Op() != OpBands || (f.At != "" && !e.reached[f.At]) {
 			continue
 		}
 		e.at = Flaw{Field: f.Name, Message: "字段「" + f.Title + "」"}
 		for i, b := range f.Computed.Bands {
 			if !e.reached[bandMark(f, i)] {
 				e.addFlaw("computed.band", "第 %d 档（%s）始终不会适用：其条件无法满足，或已被前面的档次覆盖",
-					i+1, f.formatValue(b.Value))
+					i+1, f.FormatValue(b.Value))
 			}
 		}
 	}
@@ -479,20 +468,20 @@ func (e *explorer) reportUnreachableBands() {
 
 // computedDateRules returns the inequalities that preserve the ages and computed dates of a form when
 // its days are moved.
-func (d *Definition) computedDateRules(form Values, at func(name string) int) (all []solver.Inequality) {
+func computedDateRules(d *Definition, form Values, at func(name string) int) (all []solver.Inequality) {
 	for _, f := range d.Form {
-		if (f.op() != OpAge && f.op() != OpAfter && f.op() != OpDays) || at(f.Computed.Of[0]) < 0 {
+		if (f.Op() != OpAge && f.Op() != OpAfter && f.Op() != OpDays) || at(f.Computed.Of[0]) < 0 {
 			continue
 		}
-		switch source, years := at(f.Computed.Of[0]), form.Get(f.Name).number(); {
-		case years == missing:
-		case f.op() == OpDays:
+		switch source, years := at(f.Computed.Of[0]), form.Get(f.Name).Number(); {
+		case years == NoNumber:
+		case f.Op() == OpDays:
 			all = append(all, solver.ExactlyAfter(at(f.Computed.Of[1]), source, solver.Span{Days: int(years) - 1})...)
-		case f.op() == OpAfter:
-			all = append(all, solver.ExactlyAfter(at(f.Name), source, f.Computed.Period.toGap().span())...)
+		case f.Op() == OpAfter:
+			all = append(all, solver.ExactlyAfter(at(f.Name), source, span(f.Computed.Period.ToGap()))...)
 		default:
-			all = append(all, solver.AtLeastAfter(at(FiledOn), source, Gap{N: int(years), Unit: calendar.Year}.span()),
-				solver.AtLeastAfter(at(FiledOn), source, Gap{N: int(years) + 1, Unit: calendar.Year}.span()).Negate())
+			all = append(all, solver.AtLeastAfter(at(FiledOn), source, span(Gap{N: int(years), Unit: calendar.Year})),
+				solver.AtLeastAfter(at(FiledOn), source, span(Gap{N: int(years) + 1, Unit: calendar.Year})).Negate())
 		}
 	}
 	return all

@@ -1,7 +1,6 @@
 package flow
 
 import (
-	"encoding/json"
 	"fmt"
 	"maps"
 	"math/rand/v2"
@@ -34,10 +33,10 @@ func randomComputed(r *rand.Rand) (*Definition, []Test) {
 			two := r.Perm(i)
 			of := []string{fields[two[0]].Name, fields[two[1]].Name}
 			f.Computed = &Computed{Op: []Op{OpSum, OpDifference, OpProduct, OpQuotient, OpBands}[r.IntN(5)], Of: of}
-			if f.op() == OpBands {
+			if f.Op() == OpBands {
 				f.Computed.Of, f.Computed.Bands = nil, []Band{
-					{[]Test{reaches(of[0], 1+r.Int64N(3))}, 1 + r.Int64N(3)},
-					{[]Test{not(reaches(of[1], 1+r.Int64N(3)))}, 1},
+					{[]Test{Reaches(of[0], 1+r.Int64N(3))}, 1 + r.Int64N(3)},
+					{[]Test{Not(Reaches(of[1], 1+r.Int64N(3)))}, 1},
 				}
 			} else if r.IntN(4) == 0 {
 				f.Most = 1 + r.Int64N(6)
@@ -53,39 +52,16 @@ func randomComputed(r *rand.Rand) (*Definition, []Test) {
 
 		for range r.IntN(2 + countTrue(f.Computed != nil)) {
 			if i > 0 && r.IntN(4) == 0 {
-				tests = append(tests, share(f.Name, 1, 1+r.Int64N(3), r.IntN(2) == 0, fields[r.IntN(i)].Name))
+				tests = append(tests, ShareOf(f.Name, 1, 1+r.Int64N(3), r.IntN(2) == 0, fields[r.IntN(i)].Name))
 			} else {
-				tests = append(tests, reaches(f.Name, r.Int64N(6)))
+				tests = append(tests, Reaches(f.Name, r.Int64N(6)))
 			}
 		}
 
 		fields = append(fields, f)
 	}
 
-	return withFields(fields...).askIf("second").askIf("last", tests...), tests
-}
-
-// accepted returns the numbers of a form as the intake stores them, or false if it refuses them.
-func accepted(t *testing.T, d *Definition, form Values, stage string) (Values, bool) {
-	numbers := *d
-	numbers.Form = slices.DeleteFunc(slices.Clone(d.Form), func(f Field) bool {
-		return f.Type != procedure.FieldNumber
-	})
-
-	sent := map[string]int64{}
-	for _, v := range form {
-		if numbers.Field(v.Name) != nil {
-			sent[v.Name] = v.number()
-		}
-	}
-
-	raw, _ := json.Marshal(sent)
-	r, err := intake{district{}, &Published{Definition: &numbers}}.readForm(t.Context(), raw,
-		procedure.Filer{Stage: stage}, friday)
-	require.NoError(t, err)
-	return r.values[1:], !slices.ContainsFunc(r.findings, func(f procedure.Finding) bool {
-		return f.Level == procedure.Block
-	})
+	return AskIf(AskIf(WithFields(fields...), "second"), "last", tests...), tests
 }
 
 // everyAcceptedForm is explorer.forms by brute force, through the intake.
@@ -98,12 +74,12 @@ func everyAcceptedForm(t *testing.T, d *Definition) func(Values, string) []Value
 			}
 			for _, form := range typed {
 				for n := range f.Most + 1 {
-					typed = append(typed, form.With(f.valueOfNumber(n)))
+					typed = append(typed, form.With(f.ValueOfNumber(n)))
 				}
 			}
 		}
 		for _, form := range typed {
-			if stored, ok := accepted(t, d, form, stage); ok {
+			if stored, ok := Accepted(t, d, form, stage); ok {
 				all = append(all, stored)
 			}
 		}
@@ -125,10 +101,10 @@ func TestProperty_ComputedFieldsAreProvenAsTheyAreComputed(t *testing.T) {
 					last := forms(reviewed, "second")
 					stuck = stuck || len(last) == 0
 					for _, form := range last {
-						stored, ok := accepted(t, d, form, "second")
+						stored, ok := Accepted(t, d, form, "second")
 						require.True(t, ok, "seed %d: %v", seed, form)
 						found[joinWords(tests, func(t Test) string {
-							return fmt.Sprint(form.meetsIgnoringNot(t), stored.meetsIgnoringNot(t))
+							return fmt.Sprint(form.MeetsIgnoringNot(t), stored.MeetsIgnoringNot(t))
 						})] = true
 					}
 				}
@@ -140,7 +116,7 @@ func TestProperty_ComputedFieldsAreProvenAsTheyAreComputed(t *testing.T) {
 		got, _ := explore(newExplorer(&checker{d: d}).sampleForms)
 		require.Equal(t, want, got, "seed %d", seed)
 		if stuck {
-			require.True(t, slices.ContainsFunc(d.Form, d.canBlockStage) || len(Check(d).Flaws) > 0, "seed %d", seed)
+			require.True(t, slices.ContainsFunc(d.Form, func(f Field) bool { return canBlockStage(d, f) }) || len(Check(d).Flaws) > 0, "seed %d", seed)
 		}
 	}
 }

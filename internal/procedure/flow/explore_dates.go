@@ -12,13 +12,13 @@ import (
 
 // ShiftToToday returns a copy of w for a case that is filed today, with its dates moved so that every test keeps its
 // result. It returns w unchanged if w has no day of filing, or if the path is possible only in another month.
-func (d *Definition) ShiftToToday(w Way, today calendar.Date) Way {
-	filed := w.Form.Get(FiledOn).number()
-	if filed == missing {
+func ShiftToToday(d *Definition, w Way, today calendar.Date) Way {
+	filed := w.Form.Get(FiledOn).Number()
+	if filed == NoNumber {
 		return w
 	}
 
-	g := d.groupFields(flattenTests(d.allTests()))[0]
+	g := groupFields(d, FlattenTests(d.AllTests()))[0]
 	g.fields = slices.DeleteFunc(g.fields, func(f Field) bool { return f.Type != procedure.FieldDate })
 	dated := w
 	dated.Form, dated.Steps = slices.Clone(w.Form), slices.Clone(w.Steps)
@@ -38,28 +38,28 @@ func (d *Definition) ShiftToToday(w Way, today calendar.Date) Way {
 		var rules []solver.Inequality
 		for _, f := range g.fields {
 			if v := form.Get(f.Name); v.Is != "" && variable(v) < 0 {
-				least, most := f.valueRange()
+				least, most := f.ValueRange()
 				if f.Name == FiledOn {
 					least, most = solver.DayNumber(today), solver.DayNumber(today)
 				}
 				days = append(days, v)
 				s.Least = append(s.Least, least)
 				s.Most = append(s.Most, most)
-				rules = append(rules, f.boundRules(at)...)
+				rules = append(rules, boundRules(f, at)...)
 			}
 		}
 
 		for _, t := range g.tests {
-			if earlier, later, gap := t.dateOperands(); gap != nil && at(earlier) >= 0 && at(later) >= 0 {
-				q := solver.AtLeastAfter(at(later), at(earlier), gap.span())
-				if !form.meetsIgnoringNot(t) {
+			if earlier, later, gap := t.DateOperands(); gap != nil && at(earlier) >= 0 && at(later) >= 0 {
+				q := solver.AtLeastAfter(at(later), at(earlier), span(*gap))
+				if !form.MeetsIgnoringNot(t) {
 					q = q.Negate()
 				}
 				rules = append(rules, q)
 			}
 		}
 
-		s.Rules = slices.Concat(s.Rules, rules, d.computedDateRules(form, at))
+		s.Rules = slices.Concat(s.Rules, rules, computedDateRules(d, form, at))
 	}
 
 	s, ok := s.Solve()
@@ -68,12 +68,12 @@ func (d *Definition) ShiftToToday(w Way, today calendar.Date) Way {
 	}
 
 	moved := s.NearestSolution(func(v int, _ []int64) int64 {
-		return days[v].number() - filed + solver.DayNumber(today)
+		return days[v].Number() - filed + solver.DayNumber(today)
 	})
 	for _, form := range forms {
 		for i, v := range form {
 			if at := variable(v); at >= 0 {
-				form[i] = g.fields[g.index(v.Name)].valueOfNumber(moved[at])
+				form[i] = g.fields[g.index(v.Name)].ValueOfNumber(moved[at])
 			}
 		}
 	}

@@ -39,9 +39,9 @@ func (e *explorer) warnOnPath(name string, s state, code, fault, remedy string) 
 	delete(e.examples, e.at.Line) // it may be that of another path
 	path := "发起" + e.describeExample(s.form)
 	for _, v := range s.Known {
-		path += textIf(e.d.Line(v.Name) != nil && v.Name != e.at.Line, " → "+e.d.displayName(v.Name)+v.Text)
+		path += textIf(e.d.Line(v.Name) != nil && v.Name != e.at.Line, " → "+e.d.DisplayName(v.Name)+v.Text)
 	}
-	message := e.d.displayName(name) + "：" + fault + "。示例路径：" + path + " → " + e.at.Message + "。" + remedy
+	message := e.d.DisplayName(name) + "：" + fault + "。示例路径：" + path + " → " + e.at.Message + "。" + remedy
 	e.warnings = append(e.warnings, Flaw{Code: code, Line: name, Message: message})
 }
 
@@ -59,7 +59,7 @@ func (e *explorer) warnOfEarlyEffect(name string, s state, but string) {
 func (e *explorer) followLine(l Line, s state) effects {
 	v := &s.verdict
 	v.executing = v.executing || l.Phase != "" || (l.Every != nil && v.consent != "")
-	if v.consent != "" && e.d.marksProgress(l, v.executing) {
+	if v.consent != "" && marksProgress(e.d, l, v.executing) {
 		v.given = ""
 		v.paid = ""
 		v.mayDeny = v.mayDeny || v.executing
@@ -70,7 +70,7 @@ func (e *explorer) followLine(l Line, s state) effects {
 	switch says := e.says[l.Name]; {
 	case says == MeansConsent && len(v.refusals) > 0 && l.Unapproved == "":
 		e.warnOfEarlyEffect(l.Name, s, "但此前已有环节不同意")
-	case says == MeansConsent && (v.consent == "" || !isInterim), says == mayGrant && isApproved:
+	case says == MeansConsent && (v.consent == "" || !isInterim), says == MayGrant && isApproved:
 		v.given = e.noteGiven(l, s)
 	case says == MeansRefusal && !v.mayDeny && !isInterim:
 		v.denied = l.Name
@@ -79,10 +79,10 @@ func (e *explorer) followLine(l Line, s state) effects {
 	switch {
 	case l.TurnsDown() && v.given != "":
 		e.warnOfEarlyEffect(v.given, s, "但办件仍可能不通过")
-	case isApproval(&l) && v.denied != "":
+	case IsApproval(&l) && v.denied != "":
 		e.warnOnPath(v.denied, s, "denial.approved", "本步骤适用于不予批准的办件，但已批准的办件也会经过本步骤",
 			"请为批准和不予批准分别设置内容；不予批准的步骤仅可由不同意的答复转入，其后须紧接「未通过」的办结步骤")
-	case isApproval(&l) && v.consent == "": // the line says why nobody consents
+	case IsApproval(&l) && v.consent == "": // the line says why nobody consents
 		v.given, v.raised = "", nil
 	}
 
@@ -95,49 +95,41 @@ func (e *explorer) followLine(l Line, s state) effects {
 // marksProgress reports whether time passes or work is reported at the line l, so that a later refusal concerns
 // something new. Before the execution only the applicant's work counts, because the work of others may be the
 // preparation of a further approval.
-func (d *Definition) marksProgress(l Line, executing bool) bool {
+func marksProgress(d *Definition, l Line, executing bool) bool {
 	if l.Ask == nil {
 		return l.Wait != nil || l.Every != nil
 	}
-	isApplicants := l.Ask.Who.isFiler() || slices.Contains(d.Starts, l.Ask.Who.Role)
-	return l.Ask.Anytime || (!asksConsent(&l) && !l.Ask.recordsPayment() && (executing || isApplicants))
+	isApplicants := l.Ask.Who.IsFiler() || slices.Contains(d.Starts, l.Ask.Who.Role)
+	return l.Ask.Anytime || (!AsksConsent(&l) && !l.Ask.RecordsPayment() && (executing || isApplicants))
 }
 
 // noteGiven returns the new value of effects.given after the line l has made a payment or a grant. It warns if a stage
 // that runs parallel to l may not have consented yet.
 func (e *explorer) noteGiven(l Line, s state) string {
 	v := s.verdict
-	undecided := v.consent == "" || e.d.areParallel(v.consent, l.Name)
-	paysRest := func(o *Line) bool { return l.Ask != nil && o.Ask.recordsPayment() && e.d.isLater(o.Name, l.Name) }
-	if l.Unapproved != "" || (!undecided && (e.d.isPeriodic(l) || e.d.hasLine(paysRest))) {
+	undecided := v.consent == "" || e.d.AreParallel(v.consent, l.Name)
+	paysRest := func(o *Line) bool { return l.Ask != nil && o.Ask.RecordsPayment() && e.d.IsLater(o.Name, l.Name) }
+	if l.Unapproved != "" || (!undecided && (e.d.IsPeriodic(l) || e.d.HasLine(paysRest))) {
 		return v.given
 	}
 	for _, o := range e.d.Lines() {
 		mayRefuse := o.Nonbinding == "" && !v.executing &&
-			(o.Open != nil || slices.Contains(e.d.meaningsOf(*o), MeansRefusal))
-		if canConsent(o) && (undecided || mayRefuse) && e.d.areParallel(o.Name, l.Name) {
-			e.warnOfEarlyEffect(l.Name, s, "但同时办理的"+e.d.displayName(o.Name)+"可能尚未同意")
+			(o.Open != nil || slices.Contains(e.d.MeaningsOf(*o), MeansRefusal))
+		if CanConsent(o) && (undecided || mayRefuse) && e.d.AreParallel(o.Name, l.Name) {
+			e.warnOfEarlyEffect(l.Name, s, "但同时办理的"+e.d.DisplayName(o.Name)+"可能尚未同意")
 		}
 	}
 	return cmp.Or(v.given, l.Name)
 }
 
-func (d *Definition) isPeriodic(l Line) bool {
-	return slices.ContainsFunc(d.enclosingLists(l.Name), func(outer enclosingList) bool {
-		return outer.line.Every != nil
-	})
-}
-
-func canConsent(l *Line) bool { return l.Open != nil || asksConsent(l) }
-
 // followResult warns of what the line l does by ending with an answer in the state s, and returns the effects after it.
 func (e *explorer) followResult(l Line, code procedure.Answer, s state) effects {
 	v := &s.verdict
 	consents := e.judgeResult(l, code, verdict{}).consent != ""
-	a := cmp.Or(e.d.answerOf(Value{Name: l.Name, Is: string(code)}), &Answer{Means: MeansDone, SkipsForm: true})
+	a := cmp.Or(e.d.AnswerOf(Value{Name: l.Name, Is: string(code)}), &Answer{Means: MeansDone, SkipsForm: true})
 	e.locateAtLine(l)
 	v.raised = e.addRaisedFields(l, *a, v.raised)
-	if asksConsent(&l) && l.Nonbinding == "" && e.d.eachAround(l.Name) != nil {
+	if AsksConsent(&l) && l.Nonbinding == "" && e.d.EachAround(l.Name) != nil {
 		v.ofUnits = v.ofUnits.With(Value{Name: l.Name, Is: string(code)})
 	}
 	if consents && v.consent == "" && v.given != "" {
@@ -151,7 +143,7 @@ func (e *explorer) followResult(l Line, code procedure.Answer, s state) effects 
 		v.paid = ""
 	}
 
-	v.seconded = v.seconded || (consents && e.d.recordsPayment() && !e.d.isGivenByPayer(l))
+	v.seconded = v.seconded || (consents && e.d.RecordsPayment() && !isGivenByPayer(e.d, l))
 	if a.Pays {
 		e.warnOfApprovingPayer(l, s)
 		e.warnOfUntieredAmount(l, s)
@@ -160,16 +152,16 @@ func (e *explorer) followResult(l Line, code procedure.Answer, s state) effects 
 		v.given, v.paid = e.noteGiven(l, s), l.Name
 	}
 
-	switch means := e.d.meaningOf(l, *a); {
+	switch means := e.d.MeaningOf(l, *a); {
 	case means == MeansReturn || code == procedure.Return: // the application is decided anew
 		v.given, v.denied = "", ""
 	case means == MeansRefusal || e.soundsLikeDenial(a.Label):
 		v.mayDeny = true
 	case consents:
-		v.raised, v.mayDeny = e.d.unseenAt(l, v.raised), false
+		v.raised, v.mayDeny = unseenAt(e.d, l, v.raised), false
 	}
 
-	if consents && (v.consent == "" || lineIndex(e.d.Order, l.Name) >= 0) { // lanes after an approval carry it out
+	if consents && (v.consent == "" || LineIndex(e.d.Order, l.Name) >= 0) { // lanes after an approval carry it out
 		v.timed = s.clocks
 	}
 	return v.effects
@@ -177,7 +169,7 @@ func (e *explorer) followResult(l Line, code procedure.Answer, s state) effects 
 
 // soundsLikeDenial reports whether the label of an answer turns something down.
 func (e *explorer) soundsLikeDenial(label string) bool {
-	return cached(e.denials, label, func() bool { return denialPattern.MatchString(label) })
+	return cached(e.denials, label, func() bool { return DenialPattern.MatchString(label) })
 }
 
 // warnOfLapse warns if an approved case waits at the line l while a lapsing clock runs. One that was started after the
@@ -185,17 +177,17 @@ func (e *explorer) soundsLikeDenial(label string) bool {
 func (e *explorer) warnOfLapse(l Line, s state) {
 	v := s.verdict
 	awaitsAnswer := l.Ask != nil && !l.Ask.Corrects
-	awaitsPeriod := l.Ask == nil && l.Clock == nil && len(e.d.periodsOf(l)) > 0
+	awaitsPeriod := l.Ask == nil && l.Clock == nil && len(e.d.PeriodsOf(l)) > 0
 
 	waits := awaitsAnswer || awaitsPeriod || l.Wait != nil
-	isAhead := func(o *Line) bool { return canConsent(o) && !e.d.isLater(l.Name, o.Name) && !e.d.isInChange(o.Name) }
+	isAhead := func(o *Line) bool { return CanConsent(o) && !e.d.IsLater(l.Name, o.Name) && !e.d.IsInChange(o.Name) }
 	for _, clock := range e.d.Clocks {
 		if !waits || clock.Lapses == "" || s.clocks[clock.Name] != clockRunning || v.consent == "" ||
 			len(v.refusals)+len(v.returns) > 0 {
 			continue
 		}
-		if l.Ask.recordsPayment() ||
-			(v.timed[clock.Name] != 0 && (v.executing || !e.d.hasLine(isAhead))) {
+		if l.Ask.RecordsPayment() ||
+			(v.timed[clock.Name] != 0 && (v.executing || !e.d.HasLine(isAhead))) {
 			e.warnOnPath(l.Name, s, "clock.lapses", "办件已批准，但时限「"+clock.Title+"」仍在计时，到期将导致办件失效",
 				"请在本步骤之前添加结束该时限的步骤；批准后另有有效期的，请另设时限，自批准后起算")
 		}
@@ -210,30 +202,30 @@ func (e *explorer) warnOfMissingSigner(l Line, s state) {
 		return
 	}
 
-	approvers, written := e.d.lastApprovers(l, s.Known.With(s.verdict.ofUnits...)), e.source.Line(l.Name)
+	approvers, written := e.d.LastApprovers(l, s.Known.With(s.verdict.ofUnits...)), e.source.Line(l.Name)
 	isOfUnits := func(name string) bool { return e.d.Stage(name).Who.At == Unit && s.Known.Get(name).Is == "" }
-	signer, _ := e.d.splitAnswerVariable(strings.Trim(l.Issue.Signed, "{}"))
-	coversSigner := func(name string) bool { return !e.d.isLater(name, signer) || e.d.isSameBody(name, signer) }
+	signer, _ := e.d.SplitAnswerVariable(strings.Trim(l.Issue.Signed, "{}"))
+	coversSigner := func(name string) bool { return !e.d.IsLater(name, signer) || e.d.IsSameBody(name, signer) }
 	switch {
 	case l.Issue.Signed != "" && l.Issue.Signed == l.Issue.To:
 		e.warnOnPath(l.Name, s, "issue.signer", "落款单位与收文单位相同",
 			"请将落款改为「同意的单位」或作出决定环节的办理单位")
-	case (len(approvers) < 2 && !slices.ContainsFunc(approvers, isOfUnits)) || e.d.isSignedByChooser(l, s.Known):
-	case (written == nil || written.isUnsigned()) && slices.Contains(l.Issue.variables(), CaseApprover):
+	case (len(approvers) < 2 && !slices.ContainsFunc(approvers, isOfUnits)) || e.d.IsSignedByChooser(l, s.Known):
+	case (written == nil || written.IsUnsigned()) && slices.Contains(l.Issue.Variables(), CaseApprover):
 		e.warnOnPath(l.Name, s, "issue.signer", "多个单位同时同意，但文书未指定落款，将由各单位联合落款", remedy)
-	case signer != "" && !asksConsent(e.d.Line(signer)) && !slices.ContainsFunc(approvers, coversSigner):
+	case signer != "" && !AsksConsent(e.d.Line(signer)) && !slices.ContainsFunc(approvers, coversSigner):
 		e.warnOnPath(l.Name, s, "issue.signer",
-			"多个单位同时同意，但落款为"+e.d.displayName(signer)+"的办理单位，该单位未作出决定", remedy)
+			"多个单位同时同意，但落款为"+e.d.DisplayName(signer)+"的办理单位，该单位未作出决定", remedy)
 	}
 }
 
 // warnOfEmptyField warns if a field that was left empty decides at the line l whether the case gets an approval.
 func (e *explorer) warnOfEmptyField(l Line, s state, values Values) {
 	isEmpty := func(name string) bool { return e.isLeftEmpty(name, values) }
-	failsAnyway := func(t Test) bool { return !values.holds(t) && !slices.ContainsFunc(namesIn(t), isEmpty) }
+	failsAnyway := func(t Test) bool { return !values.HoldsTest(t) && !slices.ContainsFunc(NamesIn(t), isEmpty) }
 	isUpperLimit := func(t Test) bool { return t.Not && len(t.Is) == 0 && isEmpty(t.Of) }
 	var tests []Test
-	switch asks := slices.ContainsFunc(flattenLines([]Line{l}), canConsent); {
+	switch asks := slices.ContainsFunc(FlattenLines([]Line{l}), CanConsent); {
 	case slices.ContainsFunc(l.When, failsAnyway):
 	case l.Go != "" || l.End != nil, asks && !values.Hold(l.When) && !slices.ContainsFunc(l.When, isUpperLimit):
 		// Of the skipped approvals, only the top tier is checked. It is the one without an upper limit.
@@ -242,16 +234,16 @@ func (e *explorer) warnOfEmptyField(l Line, s state, values Values) {
 		tests = slices.Concat(slicex.Map(l.Ask.Answers, func(a Answer) []Test { return a.When })...)
 	}
 
-	if name := findFirst(namesIn(tests...), isEmpty); name != nil {
+	if name := findFirst(NamesIn(tests...), isEmpty); name != nil {
 		e.at = Flaw{
 			Line:    l.Name,
-			Message: e.d.displayName(*name) + "未填写，" + textIf(!values.Hold(l.When), "跳过") + e.d.displayName(l.Name),
+			Message: e.d.DisplayName(*name) + "未填写，" + textIf(!values.Hold(l.When), "跳过") + e.d.DisplayName(l.Name),
 		}
 		e.warnOnPath(
 			l.Name,
 			s,
 			"when.empty",
-			"条件引用的"+e.d.displayName(*name)+"允许留空，留空时可能绕过应有的审批",
+			"条件引用的"+e.d.DisplayName(*name)+"允许留空，留空时可能绕过应有的审批",
 			"请将该字段设为必填；属于计算字段的，请将其引用的字段设为必填",
 		)
 	}
@@ -260,30 +252,30 @@ func (e *explorer) warnOfEmptyField(l Line, s state, values Values) {
 // warnOfSkippedTier warns if a figure lets a case skip the approval l although its amount is large: the figure is an
 // upper limit above which no other condition holds, or it is compared with only a part of the amount that is paid.
 func (e *explorer) warnOfSkippedTier(l Line, s state, values Values) {
-	failed := slices.DeleteFunc(slices.Clone(l.When), values.holds)
-	if len(failed) != 1 || !slices.ContainsFunc(flattenLines([]Line{l}), canConsent) {
+	failed := slices.DeleteFunc(slices.Clone(l.When), values.HoldsTest)
+	if len(failed) != 1 || !slices.ContainsFunc(FlattenLines([]Line{l}), CanConsent) {
 		return
 	}
 
 	t := failed[0]
-	limit, _ := t.threshold()
+	limit, _ := t.Threshold()
 	takesOver := func(o Test) bool {
-		least, _ := o.threshold()
-		return o.Of == l.Name || (o.Of == t.Of && least >= limit && values.holds(o))
+		least, _ := o.Threshold()
+		return o.Of == l.Name || (o.Of == t.Of && least >= limit && values.HoldsTest(o))
 	}
-	consentJumps := func(a Answer) bool { return a.agrees() && a.Then != "" }
-	jumpsByAmount := func(o *Line) bool { return o.Go != "" && slices.Contains(namesIn(o.When...), t.Of) }
+	consentJumps := func(a Answer) bool { return a.Agrees() && a.Then != "" }
+	jumpsByAmount := func(o *Line) bool { return o.Go != "" && slices.Contains(NamesIn(o.When...), t.Of) }
 
 	// A jump by amount, or after consent, also counts as a next tier. The lines that it skips are for larger amounts.
-	hasNextTier := slices.ContainsFunc(e.conditions, takesOver) || e.d.hasLine(jumpsByAmount) ||
+	hasNextTier := slices.ContainsFunc(e.conditions, takesOver) || e.d.HasLine(jumpsByAmount) ||
 		(l.Ask != nil && slices.ContainsFunc(l.Ask.Answers, consentJumps))
 	total := findFirst(e.d.Form, func(o Field) bool {
-		return (o.op() == OpSum || o.op() == OpProduct) && slices.Contains(o.sources(), t.Of) &&
+		return (o.Op() == OpSum || o.Op() == OpProduct) && slices.Contains(o.Sources(), t.Of) &&
 			slices.Contains(e.amounts, o.Name)
 	})
 
-	e.at = Flaw{Line: l.Name, Message: "跳过" + e.d.displayName(l.Name)}
-	hasBothLimits := len(slices.Compact(namesIn(l.When...))) < len(l.When)
+	e.at = Flaw{Line: l.Name, Message: "跳过" + e.d.DisplayName(l.Name)}
+	hasBothLimits := len(slices.Compact(NamesIn(l.When...))) < len(l.When)
 	switch {
 	case limit <= 1 || (cmp.Or(e.d.Field(t.Of), &Field{}).Type != procedure.FieldMoney && !hasBothLimits):
 		// The condition does not mark an approval tier, so there is nothing to warn of.
@@ -292,16 +284,16 @@ func (e *explorer) warnOfSkippedTier(l Line, s state, values Values) {
 			l.Name,
 			s,
 			"tier.limit",
-			e.d.displayName(t.Of)+"超过本档上限后无对应的审批档次，数额较大的办件将缺少审批",
+			e.d.DisplayName(t.Of)+"超过本档上限后无对应的审批档次，数额较大的办件将缺少审批",
 			"请取消上限，或在上限之上增设一档",
 		)
-	case !t.Not && total != nil && !slices.Contains(namesIn(e.conditions...), total.Name):
+	case !t.Not && total != nil && !slices.Contains(NamesIn(e.conditions...), total.Name):
 		e.warnOnPath(
 			l.Name,
 			s,
 			"tier.part",
-			"条件仅依据"+e.d.displayName(t.Of)+"，但实际支付的是"+e.d.displayName(total.Name)+"，大额付款也可能不经过本环节",
-			"请将条件改为依据"+e.d.displayName(total.Name),
+			"条件仅依据"+e.d.DisplayName(t.Of)+"，但实际支付的是"+e.d.DisplayName(total.Name)+"，大额付款也可能不经过本环节",
+			"请将条件改为依据"+e.d.DisplayName(total.Name),
 		)
 	}
 }
@@ -311,7 +303,7 @@ func (e *explorer) warnOfSkippedTier(l Line, s state, values Values) {
 func (e *explorer) isLeftEmpty(name string, values Values) bool {
 	f := e.d.Field(name)
 	asksForAny := func(t Test) bool {
-		least, ok := t.threshold()
+		least, ok := t.Threshold()
 		return ok && t.Of == name && least <= 1
 	}
 	isUnasked := func(source string) bool {
@@ -324,5 +316,5 @@ func (e *explorer) isLeftEmpty(name string, values Values) bool {
 		f.Type != procedure.FieldYes &&
 		f.Type != procedure.FieldChoices &&
 		!slices.ContainsFunc(e.conditions, asksForAny) &&
-		!slices.ContainsFunc(e.d.withSources([]string{name}), isUnasked)
+		!slices.ContainsFunc(e.d.WithSources([]string{name}), isUnasked)
 }

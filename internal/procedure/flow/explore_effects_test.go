@@ -10,31 +10,16 @@ import (
 	"gongzhi/internal/procedure"
 )
 
-// heldBy returns the stage l with another post of the street.
-func heldBy(role procedure.Role, l Line) Line {
-	l.Ask.Who.Role = role
-	return l
-}
-
-// newSpending returns an application of staff with an amount and these lines before its ends.
-func newSpending(fields []Field, lines ...Line) *Definition {
-	d := newApplication()
-	d.Public = false
-	d.Form = append(d.Form, fields...)
-	d.Order = append(lines, d.Order[1:]...)
-	return d
-}
-
 func TestEffectsOnTheWayAreWarnedOf(t *testing.T) {
 	t.Parallel()
 	limit := int64(500_000)
 	anything := int64(1)
 	days := Period{N: 10, Unit: calendar.Day}
-	first := func() Line { return newApproval("first") }
-	head := func() Line { return heldBy(procedure.StreetHead, newApproval("head")) }
-	pay := func() Line { return heldBy(procedure.StreetParty, newPayment("pay")) }
+	first := func() Line { return NewApproval("first") }
+	head := func() Line { return HeldBy(procedure.StreetHead, NewApproval("head")) }
+	pay := func() Line { return HeldBy(procedure.StreetParty, NewPayment("pay")) }
 	claim := func() Line {
-		l := newWork("claim")
+		l := NewWork("claim")
 		l.Ask.Who = Who{At: CaseFiler}
 		return l
 	}
@@ -49,7 +34,7 @@ func TestEffectsOnTheWayAreWarnedOf(t *testing.T) {
 	}
 	clock := func(do Verb) Line { return Line{Name: string(do), Clock: &Act{Do: do, Clock: "total"}} }
 	phase := Line{Name: "running", Phase: "执行"}
-	wait := Line{Name: "wait", Wait: &Wait{Title: "执行", For: &days, Basis: own}}
+	wait := Line{Name: "wait", Wait: &Wait{Title: "执行", For: &days, Basis: Own}}
 	money := func(name, at, within string) Field {
 		return Field{Name: name, Title: name, Type: procedure.FieldMoney, At: at, Within: within}
 	}
@@ -80,12 +65,12 @@ func TestEffectsOnTheWayAreWarnedOf(t *testing.T) {
 	exceeds.Share.Den = 1
 	exceeds.Share.Strict = true
 	district := func() Line {
-		return with(newApproval("hotline"), func(l *Line) { l.Ask.Who = Who{Role: procedure.Hotline, At: "district"} })
+		return with(NewApproval("hotline"), func(l *Line) { l.Ask.Who = Who{Role: procedure.Hotline, At: "district"} })
 	}
 	places := []Field{{Name: "places", Title: "涉及的单位", Type: procedure.FieldUnits, Level: procedure.Community}}
 	each := func(lines ...Line) Line { return Line{Name: "all", Each: &Each{Of: "places", Do: lines}} }
 	local := func() Line {
-		return with(newApproval("local"), func(l *Line) {
+		return with(NewApproval("local"), func(l *Line) {
 			l.Ask.Who = Who{Role: procedure.CommunityDirector, At: Unit}
 		})
 	}
@@ -101,7 +86,7 @@ func TestEffectsOnTheWayAreWarnedOf(t *testing.T) {
 		l.Ask.Answers = append([]Answer{{Answer: "done", Label: "不涉及", Means: MeansDone}}, l.Ask.Answers...)
 	})
 	signed := func(by string) Line { return with(letter("批准通知书"), func(l *Line) { l.Issue.Signed = by }) }
-	again := func() Line { return heldBy(procedure.StreetParty, newPayment("again")) }
+	again := func() Line { return HeldBy(procedure.StreetParty, NewPayment("again")) }
 	over := func(n int64) Test { return Test{Of: "amount", MoreThan: &n} }
 	upTo := func(n int64) Test { return Test{Of: "amount", MoreThan: &n, Not: true} }
 	summed := append(spent("", ""), Field{
@@ -113,7 +98,7 @@ func TestEffectsOnTheWayAreWarnedOf(t *testing.T) {
 	monthly := func(do ...Line) Line {
 		return Line{
 			Name:  "monthly",
-			Every: &Every{Period: Period{N: 1, Unit: calendar.Month}, Times: 3, Basis: own, Do: do},
+			Every: &Every{Period: Period{N: 1, Unit: calendar.Month}, Times: 3, Basis: Own, Do: do},
 		}
 	}
 
@@ -126,7 +111,7 @@ func TestEffectsOnTheWayAreWarnedOf(t *testing.T) {
 		"paid first":               {fields: nil, lines: []Line{pay(), first()}, want: "pays.early pay"},
 		"and only its label says so": {
 			fields: nil,
-			lines:  []Line{with(newWork("pay"), func(l *Line) { l.Ask.Answers[0].Label = "已付款" }), head()},
+			lines:  []Line{with(NewWork("pay"), func(l *Line) { l.Ask.Answers[0].Label = "已付款" }), head()},
 			want:   "pays.early pay",
 		},
 		"and the line says why": {
@@ -254,7 +239,7 @@ func TestEffectsOnTheWayAreWarnedOf(t *testing.T) {
 		},
 		"an empty field skips only work": {
 			fields: optional,
-			lines:  []Line{first(), when(newWork("work"), large)},
+			lines:  []Line{first(), when(NewWork("work"), large)},
 			want:   "",
 		},
 		"an amount that is not asked": {
@@ -273,7 +258,7 @@ func TestEffectsOnTheWayAreWarnedOf(t *testing.T) {
 		},
 		"granted before a display": {
 			fields: nil,
-			lines:  []Line{first(), letter("批准通知书"), newDisplay("shown")},
+			lines:  []Line{first(), letter("批准通知书"), NewDisplay("shown")},
 			want:   "grant.early letter",
 		},
 		"granted beside an approval": {
@@ -284,7 +269,7 @@ func TestEffectsOnTheWayAreWarnedOf(t *testing.T) {
 		"a receipt before the approval": {fields: nil, lines: []Line{letter("受理通知书"), first()}, want: ""},
 		"the work is refused afterwards": {
 			fields: nil,
-			lines:  []Line{first(), letter("批准通知书"), phase, newWork("work"), head()},
+			lines:  []Line{first(), letter("批准通知书"), phase, NewWork("work"), head()},
 			want:   "",
 		},
 		"registered as approved at once": {
@@ -335,7 +320,7 @@ func TestEffectsOnTheWayAreWarnedOf(t *testing.T) {
 		},
 		"it is stopped": {
 			fields: nil,
-			lines:  []Line{clock(Start), first(), newWork("work"), head(), phase, clock(Stop), wait},
+			lines:  []Line{clock(Start), first(), NewWork("work"), head(), phase, clock(Stop), wait},
 			want:   "",
 		},
 		"the case ends with its approval": {fields: nil, lines: []Line{clock(Start), first()}, want: ""},
@@ -440,7 +425,7 @@ func TestEffectsOnTheWayAreWarnedOf(t *testing.T) {
 			lines: []Line{
 				when(head(), over(limit)),
 				claim(),
-				heldBy(procedure.StreetHead, newApproval("last")),
+				HeldBy(procedure.StreetHead, NewApproval("last")),
 				pay(),
 			},
 			want: "",
@@ -448,18 +433,18 @@ func TestEffectsOnTheWayAreWarnedOf(t *testing.T) {
 
 		"the only approver pays": {
 			fields: nil,
-			lines:  []Line{heldBy(procedure.StreetParty, first()), pay()},
+			lines:  []Line{HeldBy(procedure.StreetParty, first()), pay()},
 			want:   "pays.approver pay",
 		},
 		"he does below a tier": {
 			fields: nil,
-			lines:  []Line{heldBy(procedure.StreetParty, first()), when(head(), over(limit)), pay()},
+			lines:  []Line{HeldBy(procedure.StreetParty, first()), when(head(), over(limit)), pay()},
 			want:   "pays.approver pay",
 		},
 		"he checks before each tier": {
 			fields: nil,
 			lines: []Line{
-				heldBy(procedure.StreetParty, first()),
+				HeldBy(procedure.StreetParty, first()),
 				when(head(), upTo(limit)),
 				when(district(), over(limit)),
 				pay(),
@@ -595,13 +580,13 @@ func TestEffectsOnTheWayAreWarnedOf(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			d := newSpending(test.fields, test.lines...)
+			d := NewSpending(test.fields, test.lines...)
 			if d.Line(string(Start)) != nil {
-				d.Clocks = []Clock{{Name: "total", Title: "总时限", Within: []Period{days}, Basis: own, Lapses: "逾期失效"}}
+				d.Clocks = []Clock{{Name: "total", Title: "总时限", Within: []Period{days}, Basis: Own, Lapses: "逾期失效"}}
 			}
 			proof := CheckWithDoubts(d)
 			require.Empty(t, proof.Flaws)
-			require.Equal(t, appendMissing(nil, test.want), codes(proof.Doubts))
+			require.Equal(t, appendMissing(nil, test.want), Codes(proof.Doubts))
 			require.Equal(t, Doubts(d), proof.Doubts)
 		})
 	}
@@ -609,28 +594,28 @@ func TestEffectsOnTheWayAreWarnedOf(t *testing.T) {
 
 func TestAWarningHasItsPathAndItsRemedy(t *testing.T) {
 	t.Parallel()
-	d := newSpending(nil, newApproval("初审"), heldBy(procedure.StreetParty, newPayment("付款")), newApproval("终审"))
+	d := NewSpending(nil, NewApproval("初审"), HeldBy(procedure.StreetParty, NewPayment("付款")), NewApproval("终审"))
 	for i, name := range []string{"first", "pay", "last"} {
 		d.Order[i].Name = name
 	}
 	require.Equal(t, "「付款」：款项已支付，但办件仍可能不通过。示例路径：发起 → 「初审」同意 → 「付款」已办好 → 「终审」不同意 → "+
-		d.displayName("rejected")+"。请将付款移至最后一个审批环节之后"+waiverAdvice, Doubts(d)[0].Message)
-	require.Equal(t, []string{"pays.early pay"}, codes(Doubts(undeclared(d))), "an earlier format gets it too")
+		d.DisplayName("rejected")+"。请将付款移至最后一个审批环节之后"+waiverAdvice, Doubts(d)[0].Message)
+	require.Equal(t, []string{"pays.early pay"}, Codes(Doubts(Undeclared(d))), "an earlier format gets it too")
 }
 
 func TestTheExampleOfAnEmptyFieldEndsWithTheSkippedStage(t *testing.T) {
 	t.Parallel()
-	limit, head := int64(500_000), heldBy(procedure.StreetHead, newApproval("head"))
+	limit, head := int64(500_000), HeldBy(procedure.StreetHead, NewApproval("head"))
 	head.When = []Test{{Of: "cost", AtLeast: &limit}}
-	d := newSpending([]Field{
+	d := NewSpending([]Field{
 		{Name: "cost", Title: "费用", Type: procedure.FieldMoney, Optional: true},
-	}, newApproval("first"), head)
+	}, NewApproval("first"), head)
 	require.Contains(t, Doubts(d)[0].Message, " → 「费用」未填写，跳过「head」。")
 }
 
 func TestAClosingLetterMustFitItsEnd(t *testing.T) {
 	t.Parallel()
-	d := newApplication()
+	d := NewApplication()
 	d.Line("done").End.Letter = &ClosingLetter{Text: "申请不予批准。"}
 	d.Line("rejected").End.Letter = &ClosingLetter{Title: "批准通知书", Text: "特此告知。"}
 	require.ElementsMatch(t, []string{"issue.wording done_letter", "issue.wording rejected_letter"}, findingsOf(d))
@@ -639,8 +624,8 @@ func TestAClosingLetterMustFitItsEnd(t *testing.T) {
 func TestALetterThatDecidesNothingMustNotReadAsADecision(t *testing.T) {
 	t.Parallel()
 	for title, want := range map[string]bool{"批准通知书": true, "受理通知书": false} {
-		d := newApplication()
-		d.insert("done", Line{Name: "letter", Issue: &Issue{Title: title, Text: "特此告知。", Means: MeansDone}})
+		d := NewApplication()
+		Insert(d, "done", Line{Name: "letter", Issue: &Issue{Title: title, Text: "特此告知。", Means: MeansDone}})
 		require.Equal(t, want, slices.Contains(findingsOf(d), "issue.wording letter"), title)
 	}
 }
@@ -655,15 +640,15 @@ func TestNoTemplateHasAWarningOfItsPaths(t *testing.T) {
 	}
 	d := Template("relief")
 	d.Line("advance").Unapproved = ""
-	require.Equal(t, []string{"pays.early advance"}, codes(Doubts(d)), "it says why it pays first")
+	require.Equal(t, []string{"pays.early advance"}, Codes(Doubts(d)), "it says why it pays first")
 }
 
 func TestBandsMayTestSeveralChoices(t *testing.T) {
 	t.Parallel()
 	bands := []Band{{When: []Test{{Of: "kinds", Is: []string{"重病"}}}, Value: 90_000}, {Value: 10_000}}
-	d := newSpending([]Field{
+	d := NewSpending([]Field{
 		{Name: "kinds", Title: "困难类型", Type: procedure.FieldChoices, Choices: []Choice{{Title: "独居"}, {Title: "重病"}}},
 		{Name: "grant", Title: "补贴", Type: procedure.FieldMoney, Computed: &Computed{Op: OpBands, Bands: bands}},
-	}, newApproval("review"))
+	}, NewApproval("review"))
 	require.Empty(t, Check(d).Flaws)
 }

@@ -51,7 +51,7 @@ func (k *cacheKey) addValues(values Values) {
 		value := &values[i]
 		k.addText(value.Name, value.Is, value.Group, value.Text)
 		if len(value.Holders)+len(value.Chosen)+len(value.Rows) > 0 {
-			k.addText(string(mustMarshal([]any{value.Holders, value.Chosen, value.Rows})))
+			k.addText(string(MustMarshal([]any{value.Holders, value.Chosen, value.Rows})))
 		}
 	}
 }
@@ -100,12 +100,22 @@ func (e *explorer) encodeState(s *state) cacheKey {
 	k.addClocks(s.clocks)
 
 	for _, name := range e.tested {
-		k.addText(s.form.is(name), s.Known.is(name))
+		k.addText(s.form.Is(name), s.Known.Is(name))
 	}
 	for _, name := range e.needed {
-		k.addTruth(s.form.is(name) != "", s.Known.is(name) != "")
+		k.addTruth(s.form.Is(name) != "", s.Known.Is(name) != "")
 	}
 
 	e.keyBuffer = k
 	return k
+}
+
+// cached returns cache[key], which it computes first if it is missing.
+func cached[K comparable, V any](cache map[K]V, key K, compute func() V) V {
+	value, found := cache[key]
+	if !found {
+		value = compute()
+		cache[key] = value
+	}
+	return value
 }

@@ -59,7 +59,7 @@ func (e *explorer) exploreLine(list []Line, state state, values Values) (all []*
 		e.visit(line, values)
 	}
 
-	for _, name := range e.d.requiredNames(line) {
+	for _, name := range requiredNames(e.d, line) {
 		if values.Get(name).Is == "" && name != Unit && name != Round {
 			e.reportMissingValue(line, name)
 		}
@@ -72,7 +72,7 @@ func (e *explorer) exploreLine(list []Line, state state, values Values) (all []*
 	e.checkQuotedAnswers(line, values)
 
 	t := trail{state: state, marks: []string{line.Name}}
-	for _, a := range line.clockActs() {
+	for _, a := range line.ClockActs() {
 		if clock := e.d.Clock(a.Clock); clock != nil && a.Do == Start {
 			t.marks = append(t.marks, fmt.Sprint(clock.Name, values.Period(clock.Within).Length()))
 		}
@@ -89,7 +89,7 @@ func (e *explorer) exploreLine(list []Line, state state, values Values) (all []*
 			}
 		}
 	case line.Open != nil:
-		for n, outcome := range e.d.possibleValues(line.Name) {
+		for n, outcome := range possibleValues(e.d, line.Name) {
 			for _, figures := range e.sampleFigures(line) {
 				r := Result{Answer: procedure.Answer(outcome), Learnt: figures}
 				after(t.followedBy(trail{
@@ -100,7 +100,7 @@ func (e *explorer) exploreLine(list []Line, state state, values Values) (all []*
 				}), r)
 			}
 		}
-	case line.objectionStage() != "":
+	case line.ObjectionStage() != "":
 		e.exploreDisplay(line, t, after)
 	case line.Phase != "":
 		e.explorePhase(t, after)
@@ -111,7 +111,7 @@ func (e *explorer) exploreLine(list []Line, state state, values Values) (all []*
 		if line.End != nil {
 			t.end = line.Name
 		}
-		t.takesTime = len(e.d.periodsOf(line)) > 0
+		t.takesTime = len(e.d.PeriodsOf(line)) > 0
 		after(t, Result{Go: line.Go})
 	}
 
@@ -120,10 +120,10 @@ func (e *explorer) exploreLine(list []Line, state state, values Values) (all []*
 
 func (e *explorer) reportMissingValue(l Line, name string) {
 	if l.Wait != nil || (l.Ask != nil && l.Ask.Due == name) {
-		e.addFlaw("wait.undated", "到达本步骤时，%s可能未填写，无法确定日期", e.d.displayName(name))
+		e.addFlaw("wait.undated", "到达本步骤时，%s可能未填写，无法确定日期", e.d.DisplayName(name))
 		return
 	}
-	e.addFlaw("text.unknown", "到达本步骤时，%s可能尚无内容", e.d.displayName(name))
+	e.addFlaw("text.unknown", "到达本步骤时，%s可能尚无内容", e.d.DisplayName(name))
 }
 
 // exploreStage calls the function after for each way in which a stage can end: each answer with each form, each return,
@@ -138,7 +138,7 @@ func (e *explorer) exploreStage(line Line, currentTrail trail, values Values, af
 	switch {
 	case currentStage.On != "":
 		e.applyClockActs(currentTrail.state, Act{Do: Extend, Clock: currentStage.On}) // it must run
-	case currentStage.hasDetour():
+	case currentStage.HasDetour():
 		currentTrail.state = e.applyClockActs(currentTrail.state, Act{Do: Start, Clock: line.Name})
 	}
 
@@ -146,11 +146,11 @@ func (e *explorer) exploreStage(line Line, currentTrail trail, values Values, af
 		currentTrail.marks = append(currentTrail.marks,
 			fmt.Sprint(line.Name, values.Period(currentStage.Within).Length()))
 	}
-	if !currentStage.offersAnswer(values) {
+	if !currentStage.OffersAnswer(values) {
 		e.addFlaw("answer.none", "部分情形下无可选的答复%s", e.describeExample(currentTrail.form))
 	}
 	if currentStage.System != "" {
-		if why := e.d.whySystemDecides(e.d.Line(line.Name), values); why != "" {
+		if why := e.d.WhySystemDecides(e.d.Line(line.Name), values); why != "" {
 			e.addFlaw("system.decides", "外部系统仅反馈事实和结果，不得代替人工决定：%s。请将答复转至人工决定的环节", why)
 		}
 	}
@@ -210,7 +210,7 @@ func (e *explorer) exploreStage(line Line, currentTrail trail, values Values, af
 		say(Result{Answer: procedure.Silent}, answerMark(line, 1, string(procedure.Silent)), nil)
 	}
 
-	if !said && currentStage.offersAnswer(values) {
+	if !said && currentStage.OffersAnswer(values) {
 		e.locateAtLine(line)
 		e.addFlaw("form.impossible", "部分情形下，本环节表单的填写要求相互冲突，办理人无法提交%s",
 			e.describeExample(currentTrail.form))
@@ -289,7 +289,7 @@ func hasAllMarksOf(t, other trail) bool {
 // up the state budget.
 func (e *explorer) cachedForms(old Values, stage string) []Values {
 	corrects := e.d.Stage(stage).Corrects
-	kept := slices.DeleteFunc(slices.Clone(old), func(v Value) bool { return corrects && e.d.isFiledField(v.Name) })
+	kept := slices.DeleteFunc(slices.Clone(old), func(v Value) bool { return corrects && e.d.IsFiledField(v.Name) })
 	var k cacheKey
 	k.addText(stage)
 	k.addValues(kept)
@@ -317,14 +317,14 @@ func (e *explorer) sampleForms(old Values, stage string) []Values {
 			continue
 		}
 
-		isLater := e.d.isLater(f.At, stage)
+		isLater := e.d.IsLater(f.At, stage)
 		var next []Values
 		for _, form := range all {
 			var values []Value
 			switch {
 			case isLater || !form.Hold(f.When):
 				values = []Value{{}}
-			case f.At == stage || (f.At == "" && e.d.Stage(stage).Corrects) || e.d.Stage(stage).rewrites(f.Name):
+			case f.At == stage || (f.At == "" && e.d.Stage(stage).Corrects) || e.d.Stage(stage).Rewrites(f.Name):
 				values = e.sampleFieldValues(f, form)
 			default:
 				values = []Value{old.Get(f.Name)}
@@ -371,10 +371,10 @@ func (e *explorer) describeExample(form Values) string {
 		return words
 	}
 	tested := slices.DeleteFunc(slices.Clone(form), func(v Value) bool {
-		return v.Name == FiledOn || v.number() == missing || !slices.Contains(e.tested, v.Name)
+		return v.Name == FiledOn || v.Number() == NoNumber || !slices.Contains(e.tested, v.Name)
 	})
 	words := joinWords(tested, func(v Value) string {
-		return e.d.displayName(v.Name) + "为 " + form.Fill("{"+v.Name+"}")
+		return e.d.DisplayName(v.Name) + "为 " + form.Fill("{"+v.Name+"}")
 	})
 	if filed := form.Get(FiledOn); words != "" && filed.Is != "" {
 		words = filed.Text + "发起，" + words
@@ -412,11 +412,11 @@ func (e *explorer) sampleFieldValues(f Field, form Values) []Value {
 	var outcome cacheKey
 	seen := map[string]bool{}
 	return slices.DeleteFunc(all, func(v Value) bool {
-		filled = form.appendWith(filled[:0], Values{v})
+		filled = form.AppendWith(filled[:0], Values{v})
 		outcome = outcome[:0]
 		outcome.addTruth(v.Is == "")
 		for _, t := range tests {
-			outcome.addTruth(filled.meetsIgnoringNot(t))
+			outcome.addTruth(filled.MeetsIgnoringNot(t))
 		}
 
 		if seen[string(outcome)] {

@@ -7,7 +7,6 @@ import (
 	"strconv"
 	"strings"
 
-	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow/solver"
 )
@@ -24,19 +23,9 @@ type group struct {
 	filled map[string][]Values // the cached results of sampleGroup
 }
 
-// missing stands for a field without a value.
-const missing = math.MinInt64
-
-// Day numbers. The day of filing ranges over one cycle of leap years; other days reach further than any gap.
-const (
-	usualFiling = 249
-	lastFiling  = 1460
-	century     = 36_525
-)
-
 // groupFields divides the number fields, and the dates that matter, into groups linked by tests,
 // limits or computations.
-func (d *Definition) groupFields(tests []Test) (all []*group) {
+func groupFields(d *Definition, tests []Test) (all []*group) {
 	fields := append([]Field{{Name: FiledOn, Type: procedure.FieldDate}}, d.Form...)
 	leader := map[string]string{}
 	find := func(name string) string {
@@ -53,16 +42,16 @@ func (d *Definition) groupFields(tests []Test) (all []*group) {
 	}
 
 	for _, f := range fields {
-		for _, name := range append(d.linkedFields(f), f.Within) {
+		for _, name := range append(linkedFields(d, f), f.Within) {
 			link(f.Name, name)
 		}
 	}
 
 	for _, t := range tests {
-		for _, name := range namesIn(t) {
+		for _, name := range NamesIn(t) {
 			link(t.Of, name)
 		}
-		if _, _, gap := t.dateOperands(); gap != nil {
+		if _, _, gap := t.DateOperands(); gap != nil {
 			link(t.Of, FiledOn)
 		}
 	}
@@ -70,14 +59,14 @@ func (d *Definition) groupFields(tests []Test) (all []*group) {
 	of := map[string]*group{}
 	for _, f := range fields {
 		name := find(f.Name)
-		if !f.isNumeric() && name != find(FiledOn) {
+		if !f.IsNumeric() && name != find(FiledOn) {
 			continue
 		}
 		if of[name] == nil {
 			of[name] = &group{d: d, filled: map[string][]Values{}}
 			all = append(all, of[name])
 		}
-		if f.op() == OpAge && d.isUpdatable(f.Name) { // an update can take it beyond its limit
+		if f.Op() == OpAge && d.IsUpdatable(f.Name) { // an update can take it beyond its limit
 			f.Most = 0
 		}
 		of[name].fields = append(of[name].fields, f)
@@ -85,8 +74,8 @@ func (d *Definition) groupFields(tests []Test) (all []*group) {
 
 	seen := map[string]bool{}
 	for _, t := range tests {
-		if g := of[find(t.Of)]; g != nil && !seen[t.canonicalKey()] {
-			g.tests, seen[t.canonicalKey()] = append(g.tests, t), true
+		if g := of[find(t.Of)]; g != nil && !seen[canonicalKey(t)] {
+			g.tests, seen[canonicalKey(t)] = append(g.tests, t), true
 		}
 	}
 
@@ -94,14 +83,14 @@ func (d *Definition) groupFields(tests []Test) (all []*group) {
 }
 
 // canonicalKey returns the same key for tests on numbers or days that are equivalent or opposite.
-func (t Test) canonicalKey() string {
-	if earlier, later, gap := t.dateOperands(); gap != nil {
-		return fmt.Sprintln(earlier, later, gap.addTo(solver.Epoch), gap.months())
+func canonicalKey(t Test) string {
+	if earlier, later, gap := t.DateOperands(); gap != nil {
+		return fmt.Sprintln(earlier, later, gap.AddTo(solver.Epoch), gap.Months())
 	}
 	if t.Share != nil {
 		return fmt.Sprintln(t.Of, t.Share.Of, t.Share.Ratio)
 	}
-	n, _ := t.threshold()
+	n, _ := t.Threshold()
 	return fmt.Sprintln(t.Of, n)
 }
 
@@ -121,23 +110,9 @@ type fieldSlot struct {
 	known     string // one character for each test of its bands: 1, 0, or ? if the choices so far do not decide it
 }
 
-// valueRange returns the lowest and the highest value of a number, or of a date as a day number.
-func (f Field) valueRange() (least, most int64) {
-	switch {
-	case f.Name == FiledOn:
-		return 0, lastFiling
-	case f.Type == procedure.FieldDate:
-		return -6 * century, 6 * century
-	}
-	if f.op() == OpAge {
-		return f.Least, min(f.limit(), maxAge)
-	}
-	return f.Least, f.limit()
-}
-
 // boundRules returns the inequalities that the intake enforces on a field. at returns a name's variable, or
 // -1 if it is empty.
-func (f Field) boundRules(at func(name string) int) (all []solver.Inequality) {
+func boundRules(f Field, at func(name string) int) (all []solver.Inequality) {
 	own := at(f.Name)
 	switch bound := at(f.Within); {
 	case bound >= 0 && f.Type == procedure.FieldDate:
@@ -147,7 +122,7 @@ func (f Field) boundRules(at func(name string) int) (all []solver.Inequality) {
 	}
 
 	if f.Ahead != nil { // working days count as days, which they are at least
-		all = append(all, solver.AtLeastAfter(own, at(FiledOn), Gap{N: f.Ahead.N, Unit: f.Ahead.Unit}.span()))
+		all = append(all, solver.AtLeastAfter(own, at(FiledOn), span(Gap{N: f.Ahead.N, Unit: f.Ahead.Unit})))
 	}
 
 	switch filed := at(FiledOn); {
@@ -173,7 +148,7 @@ func (g *group) forEachOutcome(
 		g.forEachOutcome(slots, steps, each)
 		if *steps <= solver.MaxSteps {
 			slots[v] = fieldSlot{
-				value:    missing,
+				value:    NoNumber,
 				later:    slots[v].later,
 				computed: slots[v].computed && !slots[v].later,
 				known:    slots[v].known,
@@ -184,7 +159,7 @@ func (g *group) forEachOutcome(
 	}
 
 	at := func(name string) int {
-		if v := g.index(name); v >= 0 && (slots[v].free || slots[v].value != missing) {
+		if v := g.index(name); v >= 0 && (slots[v].free || slots[v].value != NoNumber) {
 			return v
 		}
 		return -1
@@ -196,12 +171,12 @@ func (g *group) forEachOutcome(
 		if at(f.Name) < 0 {
 			continue
 		}
-		s.Least[v], s.Most[v] = f.valueRange()
+		s.Least[v], s.Most[v] = f.ValueRange()
 		if !slots[v].free {
 			s = s.WithBounds(v, slots[v].value, slots[v].value)
 		}
 		if slots[v].validated {
-			s.Rules = append(s.Rules, f.boundRules(at)...)
+			s.Rules = append(s.Rules, boundRules(f, at)...)
 		}
 	}
 
@@ -231,16 +206,16 @@ type testBranch struct {
 // splitByTest returns variants of s in which the test t is met or not met, ignoring t.Not. A test on an empty field is
 // never met. at returns a name's variable, or -1 if the field is empty.
 func splitByTest(s solver.System, t Test, at func(name string) int) []testBranch {
-	if slices.ContainsFunc(namesIn(t), func(name string) bool { return at(name) < 0 }) {
+	if slices.ContainsFunc(NamesIn(t), func(name string) bool { return at(name) < 0 }) {
 		return []testBranch{{s, false}}
 	}
-	if earlier, later, gap := t.dateOperands(); gap != nil {
-		q := solver.AtLeastAfter(at(later), at(earlier), gap.span())
+	if earlier, later, gap := t.DateOperands(); gap != nil {
+		q := solver.AtLeastAfter(at(later), at(earlier), span(*gap))
 		return []testBranch{{s.WithRule(q), true}, {s.WithRule(q.Negate()), false}}
 	}
 
 	v := at(t.Of)
-	if n, ok := t.threshold(); ok {
+	if n, ok := t.Threshold(); ok {
 		return []testBranch{{s.WithBounds(v, n, math.MaxInt64), true}, {s.WithBounds(v, 0, max(n, 0)-1), false}}
 	}
 	base := at(t.Share.Of)
@@ -260,18 +235,18 @@ func (g *group) usualValue(v int, earlier []int64) int64 {
 
 	switch f := g.fields[v]; {
 	case f.Type == procedure.FieldNumber:
-		return 60 * f.scale()
+		return 60 * f.Scale()
 	case f.Type == procedure.FieldMoney:
 		return 600_000
 	case f.Name == FiledOn:
-		return usualFiling
-	case f.Within != "" && earlier[g.index(f.Within)] != missing:
+		return UsualFilingDay
+	case f.Within != "" && earlier[g.index(f.Within)] != NoNumber:
 		return g.afterLegalPeriods(v, earlier, earlier[g.index(f.Within)]+30)
 	}
 
 	for _, t := range g.tests {
-		if from, to, gap := t.dateOperands(); from == g.fields[v].Name && to == FiledOn {
-			return solver.AtLeastAfter(0, v, gap.span()).Down(earlier[0])
+		if from, to, gap := t.DateOperands(); from == g.fields[v].Name && to == FiledOn {
+			return solver.AtLeastAfter(0, v, span(*gap)).Down(earlier[0])
 		}
 	}
 
@@ -282,9 +257,9 @@ func (g *group) usualValue(v int, earlier []int64) int64 {
 // lies before it. So the usual way keeps the law.
 func (g *group) afterLegalPeriods(v int, earlier []int64, day int64) int64 {
 	for _, t := range g.tests {
-		from, to, _ := t.dateOperands()
+		from, to, _ := t.DateOperands()
 		end := g.index(to)
-		if from == g.fields[v].Name && end >= 0 && end < v && g.fields[end].endsFixedPeriod() {
+		if from == g.fields[v].Name && end >= 0 && end < v && endsFixedPeriod(g.fields[end]) {
 			day = max(day, earlier[end])
 		}
 	}
@@ -293,11 +268,11 @@ func (g *group) afterLegalPeriods(v int, earlier []int64, day int64) int64 {
 
 // isArtificialLimit reports whether the bound n on f is so extreme that it stems from the program's default range, not
 // from the definition.
-func (f Field) isArtificialLimit(n int64) bool {
+func isArtificialLimit(f Field, n int64) bool {
 	if f.Type == procedure.FieldDate {
-		return n != missing && (n < -2*century || n > 2*century)
+		return n != NoNumber && (n < -2*CenturyDays || n > 2*CenturyDays)
 	}
-	return f.Most == 0 && n > f.limit()/10
+	return f.Most == 0 && n > f.Limit()/10
 }
 
 // sampleValues returns sets of values for the fields that the current stage fills in: one set for each outcome of the
@@ -317,8 +292,8 @@ func (g *group) sampleValues(slots []fieldSlot, steps *int) (all [][]int64) {
 		now := func(values []int64) []int64 {
 			values = slices.Clone(values)
 			for v, c := range chosen {
-				if c.later || (!c.free && c.value == missing) {
-					values[v] = missing
+				if c.later || (!c.free && c.value == NoNumber) {
+					values[v] = NoNumber
 				}
 			}
 			return values
@@ -331,7 +306,7 @@ func (g *group) sampleValues(slots []fieldSlot, steps *int) (all [][]int64) {
 				continue
 			}
 			for _, n := range []int64{s.Least[v], s.Most[v]} {
-				if at, ok := s.WithBounds(v, n, n).Solve(); ok && !f.isArtificialLimit(n) {
+				if at, ok := s.WithBounds(v, n, n).Solve(); ok && !isArtificialLimit(f, n) {
 					for _, beside := range []int64{0, -1, 1} {
 						values := now(at.NearestSolution(g.usualValue))
 						values[v] += beside
@@ -384,33 +359,12 @@ func (g *group) feasibleOutcomes(slots []fieldSlot, values []int64, steps *int) 
 // by formula add 0.
 func (g *group) unusualnessScore(values []int64) (n int) {
 	for v, value := range values {
-		if f := g.fields[v]; f.Computed == nil || g.d.hasUnmodelledSource(f) {
-			n += countTrue(value == missing, value == missing || (value == 0 && !f.ForStaff()),
+		if f := g.fields[v]; f.Computed == nil || g.d.HasUnmodelledSource(f) {
+			n += countTrue(value == NoNumber, value == NoNumber || (value == 0 && !f.ForStaff()),
 				value != g.usualValue(v, values))
 		}
 	}
 	return n
-}
-
-// number parses the value as an integer, or as a date, for which it returns solver.DayNumber. Anything else gives
-// the constant missing.
-func (v Value) number() int64 {
-	if n, err := strconv.ParseInt(v.Is, 10, 64); err == nil {
-		return n
-	}
-	if day, err := calendar.ParseDate(v.Is); err == nil {
-		return solver.DayNumber(day)
-	}
-	return missing
-}
-
-// valueOfNumber converts a number, or a day number, to a Value of the field.
-func (f Field) valueOfNumber(n int64) Value {
-	if f.Type == procedure.FieldDate {
-		return Value{Name: f.Name, Is: solver.DayOf(n).String(), Text: solver.DayOf(n).Long()}
-	}
-	v, _ := f.parseValue(strconv.AppendInt(nil, n, 10)) // it is a number
-	return v
 }
 
 // sampleGroup returns, cached, one set of values of g's fields for each way of filling in stage that the tests can tell
@@ -418,11 +372,11 @@ func (f Field) valueOfNumber(n int64) Value {
 func (e *explorer) sampleGroup(g *group, form, old Values, stage string) []Values {
 	slots := make([]fieldSlot, len(g.fields))
 	for v, f := range g.fields {
-		slots[v].value = missing
+		slots[v].value = NoNumber
 		switch {
-		case f.Computed != nil && (e.d.isLater(f.At, stage) || (e.d.isComputedAt(f, stage) && form.Hold(f.When))):
+		case f.Computed != nil && (e.d.IsLater(f.At, stage) || (e.d.IsComputedAt(f, stage) && form.Hold(f.When))):
 			slots[v] = e.computedSlot(g, f, form, stage)
-		case e.d.isLater(f.At, stage):
+		case e.d.IsLater(f.At, stage):
 			if slices.Contains(e.tested, f.Name) {
 				skippable := slices.ContainsFunc(g.fields, func(o Field) bool {
 					return o.Within == f.Name && o.At != f.At
@@ -437,14 +391,14 @@ func (e *explorer) sampleGroup(g *group, form, old Values, stage string) []Value
 			}
 		case !form.Hold(f.When):
 		case f.At == stage || (f.At == "" && f.Name != FiledOn && e.d.Stage(stage).Corrects) ||
-			e.d.Stage(stage).rewrites(f.Name):
+			e.d.Stage(stage).Rewrites(f.Name):
 			slots[v] = fieldSlot{
 				free:      true,
 				validated: true,
 				optional:  f.Optional && e.isRelevant(f.Name) && !slices.Contains(e.summands, f.Name),
 			}
 		default:
-			slots[v].value = old.Get(f.Name).number()
+			slots[v].value = old.Get(f.Name).Number()
 		}
 	}
 
@@ -453,8 +407,8 @@ func (e *explorer) sampleGroup(g *group, form, old Values, stage string) []Value
 		for _, numbers := range g.sampleValues(slots, &e.steps) {
 			var values Values
 			for v, n := range numbers {
-				if n != missing {
-					values = append(values, g.fields[v].valueOfNumber(n))
+				if n != NoNumber {
+					values = append(values, g.fields[v].ValueOfNumber(n))
 				}
 			}
 			g.filled[key] = append(g.filled[key], values)

@@ -13,68 +13,37 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow/solver"
-	"gongzhi/rules"
 	"gongzhi/test/need"
 )
-
-func reaches(of string, n int64) Test { return Test{Of: of, AtLeast: &n} }
-
-func share(of string, num, den int64, strict bool, base string) Test {
-	return Test{Of: of, Share: &Share{rules.Ratio{Num: num, Den: den, Strict: strict}, base}}
-}
-
-func not(t Test) Test {
-	t.Not = !t.Not
-	return t
-}
-
-// withFields is 一般申请 with more fields, each titled by its name.
-func withFields(fields ...Field) *Definition {
-	d := Template("simple")
-	for _, f := range fields {
-		f.Title = f.Name
-		d.Form = append(d.Form, f)
-	}
-	return d
-}
-
-// askIf adds a last stage with conditions.
-func (d *Definition) askIf(name string, tests ...Test) *Definition {
-	l := ask(name)
-	l.When = tests
-	d.insert("done", l)
-	return d
-}
 
 func TestABoundedFieldReachesEveryThreshold(t *testing.T) {
 	t.Parallel()
 	fund := Template("fund")
-	large := ask("large")
-	large.When = []Test{reaches("budget", 5_000_000)}
-	fund.insert("few_ayes", large)
+	large := Ask("large")
+	large.When = []Test{Reaches("budget", 5_000_000)}
+	Insert(fund, "few_ayes", large)
 	require.Empty(t, Check(fund).Flaws)
 
 	bounded := func(most int64) *Definition {
-		return withFields(Field{Name: "all", Type: procedure.FieldNumber, Most: most},
-			Field{Name: "came", Type: procedure.FieldNumber, Within: "all", At: "review"}).
-			askIf("large", reaches("came", 100))
+		return AskIf(WithFields(Field{Name: "all", Type: procedure.FieldNumber, Most: most},
+			Field{Name: "came", Type: procedure.FieldNumber, Within: "all", At: "review"}), "large", Reaches("came", 100))
 	}
 	require.Empty(t, Check(bounded(100)).Flaws)
-	require.Equal(t, []string{"order.unreachable large"}, codes(Check(bounded(99)).Flaws))
+	require.Equal(t, []string{"order.unreachable large"}, Codes(Check(bounded(99)).Flaws))
 }
 
 func TestAStageWithoutAnAnswerForLargeSumsIsRefused(t *testing.T) {
 	t.Parallel()
-	d := withFields(Field{Name: "quota", Type: procedure.FieldMoney}, Field{
+	d := WithFields(Field{Name: "quota", Type: procedure.FieldMoney}, Field{
 		Name:   "sum",
 		Type:   procedure.FieldMoney,
 		Within: "quota",
 	})
 	for i := range d.Stage("review").Answers {
-		d.Stage("review").Answers[i].When = []Test{not(reaches("sum", 1_000_000))}
+		d.Stage("review").Answers[i].When = []Test{Not(Reaches("sum", 1_000_000))}
 	}
 	flaws := Check(d).Flaws
-	require.Equal(t, []string{"answer.none review"}, codes(flaws))
+	require.Equal(t, []string{"answer.none review"}, Codes(flaws))
 	require.Contains(t, flaws[0].Message, "（例如：「quota」为 10,000.00 元、「sum」为 10,000.00 元）")
 	d.Field("quota").Most = 999_999
 	require.Empty(t, Check(d).Flaws)
@@ -83,13 +52,13 @@ func TestAStageWithoutAnAnswerForLargeSumsIsRefused(t *testing.T) {
 func TestAnEarlierValueThatLeavesNoWayOnIsADeadEnd(t *testing.T) {
 	t.Parallel()
 	counted := func(at string) *Definition {
-		d := withFields(Field{Name: "all", Type: procedure.FieldNumber, At: at}, Field{
+		d := WithFields(Field{Name: "all", Type: procedure.FieldNumber, At: at}, Field{
 			Name:   "came",
 			Type:   procedure.FieldNumber,
 			Within: "all",
 			At:     "count",
 		})
-		d.insert("done", ask("count"), Line{Name: "few", When: []Test{not(reaches("came", 10))}, Go: "count"})
+		Insert(d, "done", Ask("count"), Line{Name: "few", When: []Test{Not(Reaches("came", 10))}, Go: "count"})
 		return d
 	}
 	require.Contains(t, fmt.Sprint(Check(counted("")).Flaws), "order.dead_end", "fewer than ten are entitled")
@@ -100,15 +69,15 @@ func TestAnEarlierValueThatLeavesNoWayOnIsADeadEnd(t *testing.T) {
 func TestContradictorySharesAreDecidedAtOnce(t *testing.T) {
 	t.Parallel()
 	flaws := func(tests ...Test) []string {
-		return codes(Check(withFields(Field{Name: "a", Type: procedure.FieldMoney},
-			Field{Name: "b", Type: procedure.FieldMoney}).askIf("x", tests...)).Flaws)
+		return Codes(Check(AskIf(WithFields(Field{Name: "a", Type: procedure.FieldMoney},
+			Field{Name: "b", Type: procedure.FieldMoney}), "x", tests...)).Flaws)
 	}
 	require.Equal(t, []string{"order.unreachable x"},
-		flaws(share("b", 1, 2, true, "a"), not(share("b", 2, 4, true, "a"))))
+		flaws(ShareOf("b", 1, 2, true, "a"), Not(ShareOf("b", 2, 4, true, "a"))))
 	require.Equal(t, []string{"order.unreachable x"},
-		flaws(share("b", 999, 1000, false, "a"), not(share("b", 998, 999, false, "a"))))
+		flaws(ShareOf("b", 999, 1000, false, "a"), Not(ShareOf("b", 998, 999, false, "a"))))
 	require.Empty(t,
-		flaws(share("b", 1, 3, false, "a"), not(share("b", 1, 3, true, "a")), reaches("a", 9_999_999_999_998)))
+		flaws(ShareOf("b", 1, 3, false, "a"), Not(ShareOf("b", 1, 3, true, "a")), Reaches("a", 9_999_999_999_998)))
 }
 
 // randomNumbers is a definition with small numbers, filled in at the filing and at two stages.
@@ -133,27 +102,27 @@ func randomNumbers(r *rand.Rand) (*Definition, []Test) {
 		for range r.IntN(3) {
 			den := 1 + r.Int64N(4)
 			if i > 0 && r.IntN(2) == 0 {
-				tests = append(tests, share(f.Name, 1+r.Int64N(den), den, r.IntN(2) == 0, fields[r.IntN(i)].Name))
+				tests = append(tests, ShareOf(f.Name, 1+r.Int64N(den), den, r.IntN(2) == 0, fields[r.IntN(i)].Name))
 			} else {
-				tests = append(tests, reaches(f.Name, r.Int64N(6)))
+				tests = append(tests, Reaches(f.Name, r.Int64N(6)))
 			}
 		}
 
 		fields = append(fields, f)
 	}
 
-	return withFields(fields...).askIf("second").askIf("last", tests...), tests
+	return AskIf(AskIf(WithFields(fields...), "second"), "last", tests...), tests
 }
 
 // lawful reports whether the intake takes the numbers of a form.
 func lawful(d *Definition, form Values) bool {
-	r := &formReader{intake: intake{Published: &Published{Definition: d}}, values: form}
+	r := NewFormReader(d, form)
 	for _, v := range form {
 		if f := d.Field(v.Name); f.Type == procedure.FieldNumber {
-			r.checkNumber(*f, v.Is)
+			r.CheckNumber(*f, v.Is)
 		}
 	}
-	return len(r.findings) == 0
+	return len(r.Findings) == 0
 }
 
 // everyForm is explorer.forms by brute force.
@@ -192,7 +161,7 @@ func TestProperty_TheCheckerFindsExactlyTheFeasibleOutcomes(t *testing.T) {
 					for _, form := range forms(reviewed, "second") {
 						require.True(t, lawful(d, form))
 						found[joinWords(tests, func(t Test) string {
-							return fmt.Sprint(form.meetsIgnoringNot(t))
+							return fmt.Sprint(form.MeetsIgnoringNot(t))
 						})] = true
 					}
 				}
@@ -216,7 +185,7 @@ func TestProperty_MonthsAreSolvedAsTheyAreTested(t *testing.T) {
 		{N: 80, Unit: calendar.Year},
 		{N: 3, Unit: calendar.Day},
 	} {
-		q := solver.AtLeastAfter(1, 0, gap.span())
+		q := solver.AtLeastAfter(1, 0, span(gap))
 		for day := int64(-30_000); day < 1500; day += 13 {
 			require.True(t, q.Up(q.Down(day)) <= day && q.Up(q.Down(day)+1) > day, "%v before %s",
 				gap, solver.DayOf(day))

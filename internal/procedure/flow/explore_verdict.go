@@ -3,6 +3,7 @@ package flow
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"gongzhi/internal/procedure"
 )
@@ -34,17 +35,17 @@ func (e *explorer) reopenLine(l Line, values Values, v verdict) verdict {
 		return v
 	}
 
-	lines := flattenLines([]Line{l})
+	lines := FlattenLines([]Line{l})
 	isReopened := func(name string) bool {
 		return slices.ContainsFunc(lines, func(o *Line) bool { return o.Name == name })
 	}
 	isFulfilled := func(name string) bool {
-		return ((l.Ask != nil || l.Show != nil || l.Open != nil) && e.d.isLater(name, l.Name)) || isReopened(name)
+		return ((l.Ask != nil || l.Show != nil || l.Open != nil) && e.d.IsLater(name, l.Name)) || isReopened(name)
 	}
 	if isReopened(v.consent) {
 		v.consent = ""
 	}
-	if values.Hold(l.When) || !values.Hold(e.d.testsOfForm(l.When)) {
+	if values.Hold(l.When) || !values.Hold(testsOfForm(e.d, l.When)) {
 		v.refusals = slices.DeleteFunc(slices.Clone(v.refusals), isReopened)
 	}
 
@@ -53,9 +54,9 @@ func (e *explorer) reopenLine(l Line, values Values, v verdict) verdict {
 }
 
 // testsOfForm returns those of tests that read no answer of a line.
-func (d *Definition) testsOfForm(tests []Test) []Test {
+func testsOfForm(d *Definition, tests []Test) []Test {
 	isLine := func(name string) bool { return d.Line(name) != nil }
-	return slices.DeleteFunc(slices.Clone(tests), func(t Test) bool { return slices.ContainsFunc(namesIn(t), isLine) })
+	return slices.DeleteFunc(slices.Clone(tests), func(t Test) bool { return slices.ContainsFunc(NamesIn(t), isLine) })
 }
 
 // noteRewinds adds to e.rewinds the states to which a correction after a payment can lead back. The sample forms differ
@@ -69,7 +70,7 @@ func (e *explorer) noteRewinds(s state) {
 	for i, visit := range s.Path {
 		before := len(read)
 		for _, input := range visit.Inputs {
-			if e.d.isFiledField(input.Name) || (input.Name == string(procedure.AtCommunities) && e.d.Concerned != "") {
+			if e.d.IsFiledField(input.Name) || (input.Name == string(procedure.AtCommunities) && e.d.Concerned != "") {
 				read = appendMissing(read, input.Name)
 			}
 		}
@@ -106,7 +107,7 @@ func (e *explorer) judgeResult(l Line, code procedure.Answer, v verdict) verdict
 // number of states small.
 func (e *explorer) addConsent(l Line, v verdict) verdict {
 	v.returns, v.rejecter = nil, ""
-	if v.consent == "" || e.d.isLater(v.consent, l.Name) {
+	if v.consent == "" || e.d.IsLater(v.consent, l.Name) {
 		v.consent = l.Name
 	}
 	return v
@@ -115,7 +116,7 @@ func (e *explorer) addConsent(l Line, v verdict) verdict {
 // isIndependent reports whether the answer a to the stage l always comes from a person other than the applicant.
 func (e *explorer) isIndependent(l Line, a Answer) bool {
 	return a.Resident == "" && cached(e.independent, l.Name, func() bool {
-		return excludesFiler(e.compiled, *e.compiledStage(l.Name)) && isHumanStage(&l)
+		return ExcludesFiler(e.compiled, *e.compiledStage(l.Name)) && IsHumanStage(&l)
 	})
 }
 
@@ -133,7 +134,7 @@ func (e *explorer) judgeAnswer(l Line, a Answer, v verdict) verdict {
 	independent := e.isIndependent(l, a)
 	if a.Overrules && independent {
 		v.refusals = slices.DeleteFunc(slices.Clone(v.refusals), func(name string) bool {
-			return !e.d.areParallel(name, l.Name)
+			return !e.d.AreParallel(name, l.Name)
 		})
 	}
 
@@ -141,8 +142,8 @@ func (e *explorer) judgeAnswer(l Line, a Answer, v verdict) verdict {
 		v.rejecter = ""
 	}
 
-	switch means := e.d.meaningOf(l, a); {
-	case !l.Ask.decidesCase(a):
+	switch means := e.d.MeaningOf(l, a); {
+	case !l.Ask.DecidesCase(a):
 	case means == MeansConsent && independent:
 		v = e.addConsent(l, v)
 	case l.Nonbinding != "":
@@ -182,13 +183,13 @@ func (e *explorer) judgeLine(l Line, s state) verdict {
 	e.checkQuotedReason(l, s)
 	e.checkQuotedRefusal(l, v)
 	e.checkUpdatedAmount(l)
-	if !isApproval(&l) {
+	if !IsApproval(&l) {
 		return v
 	}
 
 	e.reportStanding(e.addRefusalsAround(l, v))
 	e.locateAtLine(l)
-	if v.consent == "" && l.Unapproved == "" && (e.isStrict() || e.d.hasLine(asksConsent)) {
+	if v.consent == "" && l.Unapproved == "" && (e.isStrict() || e.d.HasLine(AsksConsent)) {
 		e.addMeaningFinding("consent.missing",
 			"部分办件未经发起人以外的人员同意即可到达本步骤%s。请检查各审批环节的条件和答复含义；确实无需审批的，请在本步骤写明原因",
 			e.describeExample(s.form))
@@ -199,14 +200,9 @@ func (e *explorer) judgeLine(l Line, s state) verdict {
 	return verdict{consent: cmp.Or(v.consent, l.Name), payments: v.payments, effects: v.effects}
 }
 
-func asksConsent(l *Line) bool {
-	return l.Ask != nil &&
-		slices.ContainsFunc(l.Ask.Answers, func(a Answer) bool { return a.agrees() && l.Ask.decidesCase(a) })
-}
-
 // reportStanding adds a flaw for each refusal and each return that is still in force when the case is approved or paid.
 func (e *explorer) reportStanding(v verdict) {
-	outcome := textIf(e.d.recordsPayment(), "付款、") + "获得批准"
+	outcome := textIf(e.d.RecordsPayment(), "付款、") + "获得批准"
 	for _, name := range v.refusals {
 		e.locateAtLine(*e.d.Line(name))
 		if e.d.Line(name).Open != nil {
@@ -229,17 +225,17 @@ func (e *explorer) reportStanding(v verdict) {
 // that of the refusal.
 func (e *explorer) checkQuotedReason(l Line, s state) {
 	quotesOpinion := func(stage string) bool {
-		return slices.Contains(l.Issue.variables(), stage+"."+procedure.PartOpinion)
+		return slices.Contains(l.Issue.Variables(), stage+"."+procedure.PartOpinion)
 	}
-	if len(s.verdict.refusals) == 0 || slices.Contains(l.Issue.variables(), CaseReason) ||
+	if len(s.verdict.refusals) == 0 || slices.Contains(l.Issue.Variables(), CaseReason) ||
 		slices.ContainsFunc(s.verdict.refusals, quotesOpinion) {
 		return
 	}
-	for _, name := range e.d.quotedStages(l) {
+	for _, name := range e.d.QuotedStages(l) {
 		a := e.d.Stage(name).Answer(procedure.Answer(s.Known.Get(name).Is))
-		if a != nil && quotesOpinion(name) && e.d.meaningOf(*e.d.Line(name), *a) == MeansConsent {
+		if a != nil && quotesOpinion(name) && e.d.MeaningOf(*e.d.Line(name), *a) == MeansConsent {
 			e.addMeaningFinding("text.reason", "%s不同意时，文书仍引用%s的同意意见。请改用「%s」",
-				e.d.displayName(s.verdict.refusals[0]), e.d.displayName(name), caseWords[CaseReason])
+				e.d.DisplayName(s.verdict.refusals[0]), e.d.DisplayName(name), CaseWords[CaseReason])
 		}
 	}
 }
@@ -247,14 +243,14 @@ func (e *explorer) checkQuotedReason(l Line, s state) {
 // checkQuotedRefusal adds a flaw if a document names a refuser or a reason, although no refusal stands and no end
 // turns the case down.
 func (e *explorer) checkQuotedRefusal(l Line, v verdict) {
-	for _, name := range l.Issue.variables() {
+	for _, name := range l.Issue.Variables() {
 		if (name != CaseRefuser && name != CaseReason) || len(v.refusals)+len(v.returns) > 0 {
 			continue
 		}
-		if end := e.d.endAfterDocuments(l); end == nil || !end.turnsDown() {
+		if end := e.d.EndAfterDocuments(l); end == nil || !end.TurnsDown() {
 			e.addFlaw("text.refusal",
 				"到达本步骤时可能无人表示不同意，「%s」将无内容。请改用「%s」或某一环节的意见；不予批准的文书之后须紧接「未通过」的办结步骤",
-				caseWords[name], caseWords[CaseApprover])
+				CaseWords[name], CaseWords[CaseApprover])
 		}
 	}
 }
@@ -269,7 +265,7 @@ func (e *explorer) checkRefusedUpdate(v verdict) {
 		e.locateAtLine(*e.d.Line(name))
 		e.addFlaw("change.refused",
 			"本环节不同意或退回后，%s更新的字段仍然生效。请将「更新字段」设在该变更的最终审批环节，此前的环节仅填报变更情况",
-			e.d.displayName(v.update))
+			e.d.DisplayName(v.update))
 	}
 }
 
@@ -287,7 +283,7 @@ func (e *explorer) closePeriod(v, before verdict, goesOn bool) verdict {
 
 // addRefusalsAround returns v with the refusals that may stand in the lanes beside the line l, at any depth.
 func (e *explorer) addRefusalsAround(l Line, v verdict) verdict {
-	for _, outer := range e.d.enclosingLists(l.Name) {
+	for _, outer := range e.d.EnclosingLists(l.Name) {
 		v = e.addRefusalsBeside(*outer.line, outer.lane, v)
 	}
 	return v
@@ -300,12 +296,12 @@ func (e *explorer) addRefusalsBeside(l Line, own int, v verdict) verdict {
 		if !e.judges || (i == own && l.Each == nil) {
 			continue
 		}
-		lane := flattenLines(list)
+		lane := FlattenLines(list)
 		for _, o := range lane {
 			goesOn := func(a Answer) bool {
 				stays := a.Then == "" ||
 					slices.ContainsFunc(lane, func(to *Line) bool { return to.Name == a.Then && to.End == nil })
-				return stays && e.d.meaningOf(*o, a) == MeansRefusal && o.Ask.decidesCase(a)
+				return stays && e.d.MeaningOf(*o, a) == MeansRefusal && o.Ask.DecidesCase(a)
 			}
 			if o.Ask != nil && o.Nonbinding == "" && slices.ContainsFunc(o.Ask.Answers, goesOn) {
 				v.refusals = withName(v.refusals, o.Name)
@@ -320,19 +316,19 @@ func (e *explorer) addRefusalsBeside(l Line, own int, v verdict) verdict {
 // so it cannot make a definition too large to be published.
 func Doubts(source *Definition) []Flaw {
 	d := source.Expand()
-	c := &checker{d: d.clone(), source: source, borrows: !d.DeclaresMeanings()}
+	c := &checker{d: d.Clone(), source: source, borrows: !d.DeclaresMeanings()}
 	if c.borrows {
-		c.d.borrowMeanings()
+		c.d.BorrowMeanings()
 	}
 
 	c.checkStructure()
 	if len(c.flaws) > 0 {
 		return nil
 	}
-	guesses := d.hasUntickedPayment()
+	guesses := hasUntickedPayment(d)
 	for _, l := range c.d.Lines() {
 		for i, a := range cmp.Or(l.Ask, &Stage{}).Answers {
-			l.Ask.Answers[i].Pays = a.Pays || (guesses && a.paysWithoutTick())
+			l.Ask.Answers[i].Pays = a.Pays || (guesses && paysWithoutTick(a))
 		}
 	}
 
@@ -340,4 +336,11 @@ func Doubts(source *Definition) []Flaw {
 	e.judges, e.compiled = true, d.Procedure()
 	e.exploreAllFilings()
 	return source.LocateInSource(c.warnings)
+}
+
+// belongsToSupplement reports whether l has the name of a line that expandSupplements adds. Parts of these lines may be
+// unreachable, because the ways out of a supplement (补正) depend on whether the case has paid money.
+func belongsToSupplement(l Line) bool {
+	return strings.HasSuffix(l.Name, SupplySuffix) || strings.HasSuffix(l.Name, DroppedSuffix) ||
+		strings.HasSuffix(l.Name, LapsedSuffix)
 }

@@ -10,14 +10,14 @@ import (
 // numbers are missing or for staff only.
 func (d *Definition) ExplainFailedCount(l Line, values Values) string {
 	var reasons []string
-	for _, t := range flattenTests(l.When) {
-		if l.Go == "" || t.Share == nil || values.meetsIgnoringNot(t) {
+	for _, t := range FlattenTests(l.When) {
+		if l.Go == "" || t.Share == nil || values.MeetsIgnoringNot(t) {
 			continue
 		}
 		part, whole := d.Field(t.Of), d.Field(t.Share.Of)
-		n, of := values.Get(t.Of).number(), values.Get(t.Share.Of).number()
+		n, of := values.Get(t.Of).Number(), values.Get(t.Share.Of).Number()
 		mayBeShown := part != nil && whole != nil && !part.ForStaff() && !whole.ForStaff()
-		if !t.Not || !mayBeShown || n == missing || of == missing {
+		if !t.Not || !mayBeShown || n == NoNumber || of == NoNumber {
 			continue
 		}
 		verb := "未达到"
@@ -25,7 +25,7 @@ func (d *Definition) ExplainFailedCount(l Line, values Values) string {
 			verb = "未超过"
 		}
 		reasons = append(reasons, fmt.Sprintf("「%s」为 %s，%s「%s」%s%s",
-			part.Title, part.formatNumber(n), verb, whole.Title, whole.formatNumber(of),
+			part.Title, part.FormatNumber(n), verb, whole.Title, whole.FormatNumber(of),
 			textIf(t.Share.Num != t.Share.Den, fmt.Sprintf(" 的 %d/%d", t.Share.Num, t.Share.Den))))
 	}
 	return strings.Join(reasons, "；")

@@ -19,7 +19,7 @@ const sampleRegion = "990101"
 func (f Field) Sample(serial int) any {
 	switch f.Type {
 	case procedure.FieldRows:
-		rows := make([]any, min(max(f.Least, 2), f.limit()))
+		rows := make([]any, min(max(f.Least, 2), f.Limit()))
 		for i := range rows {
 			rows[i] = slicex.Index(f.Columns, func(column Field) (string, any) {
 				return column.Name, column.Sample(serial + i)
@@ -33,9 +33,9 @@ func (f Field) Sample(serial int) any {
 	case procedure.FieldChoice:
 		return f.Choices[serial%len(f.Choices)].Title
 	case procedure.FieldNumber:
-		return float64(min(max(60*f.scale(), f.Least), f.limit()))
+		return float64(min(max(60*f.Scale(), f.Least), f.Limit()))
 	case procedure.FieldMoney:
-		return float64(min(max(30_000, f.Least), f.limit()))
+		return float64(min(max(30_000, f.Least), f.Limit()))
 	case procedure.FieldDate:
 		return "2026-03-02"
 	case procedure.FieldYes:
@@ -47,35 +47,35 @@ func (f Field) Sample(serial int) any {
 	}
 	if f.Unique {
 		digits := strconv.Itoa(serial)
-		return digits[max(0, len(digits)-int(f.limit())):]
+		return digits[max(0, len(digits)-int(f.Limit())):]
 	}
-	return string([]rune("示例")[:min(2, f.limit())])
+	return string([]rune("示例")[:min(2, f.Limit())])
 }
 
 // SampleFor returns a sample identity number or table for f, chosen so that the age, row count and sums computed from
 // it equal those in form, which comes from a rehearsal. filed is the day on which the age is computed.
 func (d *Definition) SampleFor(f Field, form Values, filed calendar.Date) any {
-	sums, count := map[string]int64{}, int64(missing)
+	sums, count := map[string]int64{}, int64(NoNumber)
 	for _, o := range d.Form {
-		switch n := form.Get(o.Name).number(); {
-		case n == missing || !d.hasUnmodelledSource(o) || o.Computed.Of[0] != f.Name:
-		case o.op() == OpAge:
+		switch n := form.Get(o.Name).Number(); {
+		case n == NoNumber || !d.HasUnmodelledSource(o) || o.Computed.Of[0] != f.Name:
+		case o.Op() == OpAge:
 			return identity.NewCard(sampleRegion, filed.AddMonths(-12*int(n)).AddDays(-100), 1)
-		case o.op() == OpCount:
+		case o.Op() == OpCount:
 			count = n
-		case o.op() == OpSum:
+		case o.Op() == OpSum:
 			sums[o.Computed.Column] = n
 		}
 	}
 
-	if len(sums) == 0 && count == missing {
+	if len(sums) == 0 && count == NoNumber {
 		return f.Sample(1)
 	}
 
-	if count == missing {
+	if count == NoNumber {
 		count = max(f.Least, 1)
 		for name, sum := range sums {
-			most := f.Column(name).limit()
+			most := f.Column(name).Limit()
 			count = max(count, (sum+most-1)/most)
 		}
 	}
@@ -89,4 +89,15 @@ func (d *Definition) SampleFor(f Field, form Values, filed calendar.Date) any {
 	}
 
 	return rows
+}
+
+// HasUnmodelledSource reports whether f is computed from a table's rows, ticked choices or an identity number, of which
+// the explorer has no model.
+func (d *Definition) HasUnmodelledSource(f Field) bool {
+	if f.Computed == nil || len(f.Computed.Of) == 0 {
+		return false
+	}
+	source := d.Field(f.Computed.Of[0])
+	return source.Type == procedure.FieldRows || source.Type == procedure.FieldChoices ||
+		source.Type == procedure.FieldID
 }

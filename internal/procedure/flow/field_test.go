@@ -4,8 +4,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"maps"
-	"math/rand/v2"
-	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -24,7 +22,7 @@ const (
 type object = map[string]any
 
 func household() *Definition {
-	d := undeclared(Template("simple"))
+	d := Undeclared(Template("simple"))
 	d.Form = append(
 		d.Form,
 		Field{Name: "card", Title: "身份证号码", Type: procedure.FieldID, Only: []string{"review"}},
@@ -82,7 +80,7 @@ func publishedHousehold(t testing.TB) *Published {
 
 func TestTheIntakeNamesWhatIsWrongWithAField(t *testing.T) {
 	t.Parallel()
-	in, one := publishedHousehold(t).Intake(district{}), object{"matter": "甲", "card": cardX, "income": 1}
+	in, one := publishedHousehold(t).Intake(SampleDistrict{}), object{"matter": "甲", "card": cardX, "income": 1}
 	for want, changes := range map[string]object{
 		"": nil,
 		"card 「身份证号码」校验未通过":            {"card": "110105194912310021"},
@@ -92,7 +90,7 @@ func TestTheIntakeNamesWhatIsWrongWithAField(t *testing.T) {
 		"card 「身份证号码」有隐去的数位":           {"card": "110105********002X"},
 		"card 「身份证号码」第 7 至 14 位不是出生日期": {"card": "11010519490230002X"},
 		"card 「身份证号码」中的出生日期晚于今天": {
-			"card": identity.NewCard("110105", calendar.DateOf(friday).AddDays(1), 1),
+			"card": identity.NewCard("110105", calendar.DateOf(Friday).AddDays(1), 1),
 		},
 		"area 「面积」不得少于 1.00 平方米":            {"area": 99},
 		"area 「面积」应在 1.00 平方米 至 500.00 平方米": {"area": 50_001},
@@ -109,7 +107,7 @@ func TestTheIntakeNamesWhatIsWrongWithAField(t *testing.T) {
 			"members": []object{one, {"matter": "乙", "card": typedCard, "income": 0}},
 		},
 	} {
-		check, err := in.Check(t.Context(), householdForm(changes), procedure.Filer{}, friday)
+		check, err := in.Check(t.Context(), householdForm(changes), procedure.Filer{}, Friday)
 		require.NoError(t, err, want)
 		require.Len(t, check.Findings, countTrue(want != ""), want)
 		for _, f := range check.Findings {
@@ -123,7 +121,7 @@ func TestTheIntakeNamesWhatIsWrongWithAField(t *testing.T) {
 		{"members": []object{{"other": 1}}},
 		{"members": []object{{"income": "1"}}},
 	} {
-		_, err := in.Check(t.Context(), householdForm(changes), procedure.Filer{}, friday)
+		_, err := in.Check(t.Context(), householdForm(changes), procedure.Filer{}, Friday)
 		require.Equal(t, errMalformed.Code, procedure.AsError(err).Code, changes)
 	}
 }
@@ -141,19 +139,19 @@ func TestAFormIsStoredInOneSpellingAndReadsAsText(t *testing.T) {
 	require.Empty(t, w.Refused)
 	require.False(t, w.Changed)
 
-	r, err := intake{district{}, p}.readForm(t.Context(),
-		p.Procedure.Normalized(householdForm(object{"needs": []string{"残疾", "失业"}})), procedure.Filer{}, friday)
+	r, err := FormIntake{Reads: SampleDistrict{}, Published: p}.ReadForm(t.Context(),
+		p.Procedure.Normalized(householdForm(object{"needs": []string{"残疾", "失业"}})), procedure.Filer{}, Friday)
 	require.NoError(t, err)
 	require.Equal(t, "86.50 平方米 残疾、失业\n1. 姓名：甲；号码："+cardX+"；月收入：1,200.50 元\n2. 姓名：乙；月收入：0.00 元",
-		r.values.Fill("{area} {needs}\n{members}"))
-	require.EqualValues(t, 120_050, r.values.Get("members").Sum("income"))
-	require.True(t, r.values.Hold([]Test{
+		r.Values.Fill("{area} {needs}\n{members}"))
+	require.EqualValues(t, 120_050, r.Values.Get("members").Sum("income"))
+	require.True(t, r.Values.Hold([]Test{
 		{Of: "needs", Is: []string{"健康"}},
 		{Of: "needs", Is: []string{"失业"}},
-		not(Test{Of: "needs", Is: []string{"重病"}}),
+		Not(Test{Of: "needs", Is: []string{"重病"}}),
 	}))
 	require.Equal(t, "「面积」达到 86.50 平方米并且「困难」不含重病、残疾",
-		p.Definition.describeTests([]Test{reaches("area", 8650), not(Test{Of: "needs", Is: []string{"重病", "残疾"}})}))
+		p.Definition.DescribeTests([]Test{Reaches("area", 8650), Not(Test{Of: "needs", Is: []string{"重病", "残疾"}})}))
 }
 
 func TestTheCheckerRefusesFieldsThatCannotWork(t *testing.T) {
@@ -178,7 +176,7 @@ func TestTheCheckerRefusesFieldsThatCannotWork(t *testing.T) {
 			share := &Share{Of: "area"}
 			share.Num, share.Den = 1, 2
 			d.Field("used").Places, d.Field("used").Within = 0, ""
-			d.askIf("x", Test{Of: "used", Share: share})
+			AskIf(d, "x", Test{Of: "used", Share: share})
 		},
 	} {
 		d := household()
@@ -190,57 +188,13 @@ func TestTheCheckerRefusesFieldsThatCannotWork(t *testing.T) {
 	}
 
 	require.Equal(t, []string{"order.unreachable x"},
-		codes(Check(household().askIf("x", not(reaches("area", 100)))).Flaws))
-	require.Empty(t, Check(household().askIf("x", not(reaches("area", 101)))).Flaws)
-}
-
-func TestSelectionsGiveTheOutcomesOfAllSubsets(t *testing.T) {
-	t.Parallel()
-	random := rand.New(rand.NewPCG(3, 7))
-	for range 300 {
-		f := Field{Name: "needs", Type: procedure.FieldChoices, Least: random.Int64N(4)}
-		f.Most = max(1, f.Least) + random.Int64N(3)
-		for i := range 6 {
-			f.Choices = append(f.Choices, Choice{fmt.Sprint(i), fmt.Sprint("g", i/2)})
-		}
-
-		d := &Definition{Form: []Field{f}, Order: []Line{{}}}
-		for range 1 + random.IntN(4) {
-			names := d.possibleValues("needs")
-			d.Order[0].When = append(d.Order[0].When, Test{
-				Of: "needs",
-				Is: []string{names[random.IntN(12)], names[random.IntN(12)]},
-			})
-		}
-
-		outcome := func(v Value) string {
-			return joinWords(d.Order[0].When, func(t Test) string { return fmt.Sprint(Values{v}.meetsIgnoringNot(t)) })
-		}
-		allowed := func(chosen []Choice) bool {
-			return int64(len(chosen)) >= max(1, f.Least) && int64(len(chosen)) <= f.Most
-		}
-
-		want, got := map[string]bool{}, map[string]bool{}
-		for set := range 1 << 6 {
-			chosen := slices.DeleteFunc(slices.Clone(f.Choices), func(c Choice) bool {
-				return set>>(c.Title[0]-'0')&1 == 0
-			})
-			if allowed(chosen) {
-				want[outcome(f.valueOfChoices(chosen))] = true
-			}
-		}
-
-		for _, v := range (&explorer{checker: &checker{d: d}}).sampleSelections(f) {
-			require.True(t, allowed(v.Chosen))
-			got[outcome(v)] = true
-		}
-		require.Equal(t, want, got)
-	}
+		Codes(Check(AskIf(household(), "x", Not(Reaches("area", 100)))).Flaws))
+	require.Empty(t, Check(AskIf(household(), "x", Not(Reaches("area", 101)))).Flaws)
 }
 
 func TestManyOptionsWithAFieldEachAreChecked(t *testing.T) {
 	t.Parallel()
-	d := withFields(Field{Name: "needs", Type: procedure.FieldChoices})
+	d := WithFields(Field{Name: "needs", Type: procedure.FieldChoices})
 	for i := range 40 {
 		title := fmt.Sprint("o", i)
 		d.Field("needs").Choices = append(d.Field("needs").Choices, Choice{Title: title})
@@ -252,10 +206,10 @@ func TestManyOptionsWithAFieldEachAreChecked(t *testing.T) {
 		})
 	}
 
-	d.askIf("both", Test{Of: "needs", Is: []string{"o1"}}, Test{Of: "needs", Is: []string{"o39"}})
+	AskIf(d, "both", Test{Of: "needs", Is: []string{"o1"}}, Test{Of: "needs", Is: []string{"o39"}})
 	require.Empty(t, Check(d).Flaws)
 	d.Field("needs").Most = 1
-	require.Equal(t, []string{"order.unreachable both"}, codes(Check(d).Flaws))
+	require.Equal(t, []string{"order.unreachable both"}, Codes(Check(d).Flaws))
 }
 
 func TestAChangedColumnIsListed(t *testing.T) {
@@ -286,7 +240,7 @@ func FuzzHousehold(f *testing.F) {
 		}
 		form := householdForm(object{"card": card, "members": json.RawMessage(rows)})
 		passes := func(form []byte) bool {
-			check, err := p.Intake(district{}).Check(t.Context(), form, procedure.Filer{}, friday)
+			check, err := p.Intake(SampleDistrict{}).Check(t.Context(), form, procedure.Filer{}, Friday)
 			return err == nil && len(check.Findings) == 0
 		}
 		if passes(form) {
@@ -295,37 +249,23 @@ func FuzzHousehold(f *testing.F) {
 	})
 }
 
-func TestADefinitionSaysWhereItsInvoicesAre(t *testing.T) {
-	t.Parallel()
-	d := Template("claim")
-	require.Equal(t, []finance.InvoiceField{{Table: "receipts", Number: "number", Code: "code"}}, d.invoiceFields())
-
-	earlier := templateOfFormat10("claim")
-	require.Equal(t, []finance.InvoiceField{{Table: "receipts", Number: "number"}}, earlier.invoiceFields())
-	earlier.Format = Format
-	require.Empty(t, earlier.invoiceFields(), "today's format declares them")
-	earlier = templateOfFormat10("claim")
-	earlier.Stage("pay").Answers = nil
-	require.Empty(t, earlier.invoiceFields(), "it pays nothing")
-
-	number := Field{Type: procedure.FieldText, Invoice: InvoiceNumber}
-	code := Field{Type: procedure.FieldText, Invoice: InvoiceCode}
-	for name, f := range map[string]Field{
-		"no column":     number,
-		"no text":       {Columns: []Field{{Type: procedure.FieldMoney, Invoice: InvoiceNumber}}},
-		"a later stage": {At: "pay", Columns: []Field{number}},
-		"only a code":   {Columns: []Field{code}},
-		"two codes":     {Columns: []Field{number, code, code}},
-	} {
-		c := checker{d: d}
-		c.checkInvoiceColumns(f)
-		require.Len(t, c.flaws, 1, name)
-	}
-}
-
 func TestAnAmountChoosesItsApprovals(t *testing.T) {
 	t.Parallel()
 	d := Template("claim").Expand()
 	require.Equal(t, []string{"deputy_approves"}, d.stagesForAmount([]byte(`{"total":200000}`), nil))
 	require.Equal(t, []string{"chief_approves"}, d.stagesForAmount([]byte(`{"total":200001}`), nil))
+}
+
+func TestADefinitionSaysWhereItsInvoicesAre(t *testing.T) {
+	t.Parallel()
+	d := Template("claim")
+	require.Equal(t, []finance.InvoiceField{{Table: "receipts", Number: "number", Code: "code"}}, d.invoiceFields())
+
+	earlier := TemplateOfFormat10("claim")
+	require.Equal(t, []finance.InvoiceField{{Table: "receipts", Number: "number"}}, earlier.invoiceFields())
+	earlier.Format = Format
+	require.Empty(t, earlier.invoiceFields(), "today's format declares them")
+	earlier = TemplateOfFormat10("claim")
+	earlier.Stage("pay").Answers = nil
+	require.Empty(t, earlier.invoiceFields(), "it pays nothing")
 }

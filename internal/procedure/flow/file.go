@@ -2,23 +2,14 @@ package flow
 
 import (
 	"bytes"
-	"crypto/sha256"
-	"encoding/hex"
 	"encoding/json"
-	"errors"
-	"fmt"
 	"reflect"
-	"slices"
 	"strconv"
-	"strings"
 
 	"go.yaml.in/yaml/v3"
 
 	"gongzhi/internal/procedure"
 )
-
-// MaxBytes is the size limit of a definition, as a file and as the text in every case's workflow input.
-const MaxBytes = 96 << 10
 
 func unreadableError(format string, args ...any) error {
 	return procedure.Errorf(procedure.Invalid, "definition.unreadable", format, args...)
@@ -75,14 +66,14 @@ func Read(file []byte) (*Definition, error) {
 	if !IsReadableFormat(d.Format) {
 		return nil, unreadableError("文件开头应有 format: %d。", Format)
 	}
-	if err := d.findUndeclared(); err != nil {
+	if err := findUndeclared(&d); err != nil {
 		return nil, err
 	}
 
-	if d.Format >= format9 && d.guessesPayments() {
+	if d.Format >= Format9 && d.GuessesPayments() {
 		return nil, unreadableError("付款环节缺少 payment。请写明付款金额（amount）、收款人（payees）和账号（accounts）的字段。")
 	}
-	if l := findLine(d.Order, (*Line).hasUndeclaredLetter); l != nil && d.Format >= format11 {
+	if l := FindLine(d.Order, (*Line).HasUndeclaredLetter); l != nil && d.Format >= Format11 {
 		return nil, unreadableError("文书「%.30s」缺少 means。请写明其含义：consent（批准）、refusal（不予批准）或 done（不作决定）。",
 			l.Issue.Title)
 	}
@@ -94,82 +85,19 @@ func Read(file []byte) (*Definition, error) {
 	return &d, nil
 }
 
-// NameLines gives a name to every line that has none, so that findings and differences can refer to it.
-func (d *Definition) NameLines() {
-	lines, n := d.Lines(), 0
-	for _, l := range lines {
-		for l.Name == "" {
-			n++
-			name := fmt.Sprint("line", n)
-			if !slices.ContainsFunc(lines, func(o *Line) bool { return o.Name == name }) {
-				l.Name = name
-			}
+// findUndeclared returns an error for the first answer without a meaning in a file whose format requires one, or nil.
+func findUndeclared(d *Definition) error {
+	if d.Format < MeaningsFormat || (d.Street != nil && !d.NeedsMeanings()) {
+		return nil
+	}
+	for _, l := range d.Lines() {
+		if l.Ask == nil {
+			continue
+		}
+		if a := findFirst(l.Ask.Answers, func(a Answer) bool { return a.Means == "" }); a != nil {
+			return unreadableError("「%.20s」的答复「%.30s」缺少 means。请写明其含义：consent（同意）、refusal（不同意）、return（退回）或 done（完成）。",
+				l.Ask.Title, a.Label)
 		}
 	}
-}
-
-// Text returns the definition's JSON as it is stored and pinned in a case. See storedFormat for its format.
-func (d *Definition) Text() []byte {
-	stored := *d
-	if IsReadableFormat(d.Format) {
-		stored.Format = d.storedFormat()
-	}
-	return mustMarshal(stored)
-}
-
-// Digest returns the SHA-256 of a definition's text, in hex.
-func Digest(text []byte) string {
-	sum := sha256.Sum256(text)
-	return hex.EncodeToString(sum[:])
-}
-
-// File returns the definition as YAML for people to read and edit.
-func (d *Definition) File() ([]byte, error) {
-	tree, err := jsonToYAML(json.NewDecoder(bytes.NewReader(d.Text())))
-	if err != nil {
-		return nil, err
-	}
-	var out bytes.Buffer
-	to := yaml.NewEncoder(&out)
-	to.SetIndent(2)
-	err = errors.Join(to.Encode(tree), to.Close())
-	return out.Bytes(), err
-}
-
-// jsonToYAML converts JSON to YAML in the order of its members. A list or object of scalars stands on one line.
-func jsonToYAML(from *json.Decoder) (*yaml.Node, error) {
-	from.UseNumber()
-	token, err := from.Token()
-	if err != nil {
-		return nil, err
-	}
-
-	n := &yaml.Node{Kind: yaml.ScalarNode, Value: fmt.Sprint(token)}
-	switch token := token.(type) {
-	case nil:
-		n.Value = "null"
-	case string:
-		n.Tag = "!!str"
-		if strings.ContainsAny(token, "\n\t") || token == "<<" {
-			n.Style = yaml.DoubleQuotedStyle
-		}
-	case json.Delim:
-		n = &yaml.Node{Kind: yaml.SequenceNode, Style: yaml.FlowStyle}
-		if token == '{' {
-			n.Kind = yaml.MappingNode
-		}
-		for from.More() {
-			inner, err := jsonToYAML(from)
-			if err != nil {
-				return nil, err
-			}
-			n.Content = append(n.Content, inner)
-			if inner.Kind != yaml.ScalarNode {
-				n.Style = 0
-			}
-		}
-		_, err = from.Token()
-	}
-
-	return n, err
+	return nil
 }

@@ -98,7 +98,7 @@ func (r *fileReader) readInteger(n *yaml.Node, at valueSlot) (any, error) {
 		return nil, lineError(n.Line, "金额以分为单位，须为整数：%s 元应填写为 %s",
 			number.FloatString(2), fen.FloatString(0))
 	case at.places > 0 && !yuan && strings.Contains(text, "."):
-		stored := new(big.Rat).Mul(number, big.NewRat(Field{Places: at.places}.scale(), 1))
+		stored := new(big.Rat).Mul(number, big.NewRat(Field{Places: at.places}.Scale(), 1))
 		return nil, lineError(n.Line, "含 %d 位小数的字段须按最小单位填写整数：%s 应填写为 %s",
 			at.places, number.FloatString(at.places), stored.FloatString(0))
 	case yuan || !number.IsInt():
@@ -162,10 +162,10 @@ func (r *fileReader) readText(n *yaml.Node, at valueSlot) (string, error) {
 	return wideVariable.ReplaceAllStringFunc(text, func(written string) string {
 		name := strings.TrimSpace(strings.Trim(written, "{}｛｝"))
 		f := findFirst(r.fields, func(f Field) bool { return f.Title == name })
-		if f != nil && namePattern.MatchString(f.Name) {
+		if f != nil && NamePattern.MatchString(f.Name) {
 			return "{" + f.Name + "}"
 		}
-		if namePattern.MatchString(foldText(name)) {
+		if NamePattern.MatchString(foldText(name)) {
 			return "{" + foldText(name) + "}"
 		}
 		return written
@@ -282,11 +282,11 @@ func chineseWordsFor(code any) []string {
 	case procedure.CaseState:
 		word = code.Ending()
 	case procedure.FieldType:
-		word = typeWords[code]
+		word = TypeWords[code]
 	case procedure.RegisterReaders:
-		word = readersWords[code]
+		word = ReadersWords[code]
 	case procedure.RegisterKey:
-		word = keyWords[code]
+		word = KeyWords[code]
 	}
 
 	if word == "" {
@@ -297,5 +297,5 @@ func chineseWordsFor(code any) []string {
 
 // isMoney reports whether a type, as a file writes it, is that of an amount.
 func isMoney(written string) bool {
-	return foldText(written) == string(procedure.FieldMoney) || written == typeWords[procedure.FieldMoney]
+	return foldText(written) == string(procedure.FieldMoney) || written == TypeWords[procedure.FieldMoney]
 }

@@ -22,7 +22,7 @@ func TestAFileSaysTheSameWhenItComesBack(t *testing.T) {
 	}
 
 	for _, d := range all {
-		file, err := d.File()
+		file, err := Write(d)
 		require.NoError(t, err)
 		for _, saved := range []string{
 			string(file),
@@ -62,7 +62,7 @@ func TestDifferencesInWords(t *testing.T) {
 	d.Stage("review").Within[0].N = 3
 	d.Stage("review").Answers = d.Stage("review").Answers[:1]
 	d.Field("reason").Only = []string{"review"}
-	d.insert("done", ask("more"))
+	Insert(d, "done", Ask("more"))
 	require.Equal(t, []Difference{
 		{What: "字段「理由」", Before: "理由，多行文字，选填", After: "理由，多行文字，选填，仅「街道审核」可查看"},
 		{What: "「街道审核」", Before: "街道审核（所在街道的街道社区办，5 个工作日内）", After: "街道审核（所在街道的街道社区办，3 个工作日内）"},
@@ -83,7 +83,7 @@ func TestDifferencesInWords(t *testing.T) {
 // Whatever a file holds, it is refused or can be checked, read in words and compared; what is proven can be published.
 func FuzzRead(f *testing.F) {
 	for _, name := range Templates() {
-		file, err := library.ReadFile("library/" + name + ".yaml")
+		file, err := files.ReadFile("library/" + name + ".yaml")
 		require.NoError(f, err)
 		f.Add(file)
 	}

@@ -268,7 +268,7 @@ func slotOfMember(
 		slot.money, slot.places = at.money, at.places
 	case of != nil && !isEmbedded:
 		slot.money = isMoney(string(of.Type))
-		if f.Name != "places" && of.Places <= maxPlaces {
+		if f.Name != "places" && of.Places <= MaxPlaces {
 			slot.places = of.Places
 		}
 	}

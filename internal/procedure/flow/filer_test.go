@@ -40,19 +40,19 @@ func TestTheFilerIsTestedByPostAndNeverConsents(t *testing.T) {
 		d := Template("leave")
 		require.Empty(t, Check(d).Flaws)
 		c.change(d)
-		require.Contains(t, codes(Check(d).Flaws), c.flaw, name)
+		require.Contains(t, Codes(Check(d).Flaws), c.flaw, name)
 	}
 }
 
 func TestOnlyACoauthorsSilenceIsConsent(t *testing.T) {
 	t.Parallel()
 	flaws := func(coauthor bool, days int, decided bool) []string {
-		d, asked := newApplication(), newApproval("asked")
+		d, asked := NewApplication(), NewApproval("asked")
 		asked.Ask.Silence = Onward
 		asked.Ask.Coauthor = coauthor
 		asked.Ask.Within = []Period{{N: days, Unit: calendar.Workday}}
-		d.insert(map[bool]string{true: "review", false: "done"}[decided], asked)
-		return codes(Check(d).Flaws)
+		Insert(d, map[bool]string{true: "review", false: "done"}[decided], asked)
+		return Codes(Check(d).Flaws)
 	}
 	require.Empty(t, flaws(true, 15, true))
 	require.Equal(t, []string{"silence asked"}, flaws(false, 15, true))
@@ -63,10 +63,10 @@ func TestOnlyACoauthorsSilenceIsConsent(t *testing.T) {
 func TestAPaperOfTheApplicationIsPrivateOrWarnedAbout(t *testing.T) {
 	t.Parallel()
 	isWarned := func(change func(*Definition)) bool {
-		d := newApplication()
+		d := NewApplication()
 		d.Form = append(d.Form, Field{Name: "paper", Title: "病历", Type: procedure.FieldFile})
 		change(d)
-		warnings := d.Warnings(func(procedure.Seat) (int, int) { return 1, 0 })
+		warnings := Warnings(d, func(procedure.Seat) (int, int) { return 1, 0 })
 		return findFirst(warnings, func(f Flaw) bool { return f.Code == "papers.open" }) != nil
 	}
 	require.True(t, isWarned(func(*Definition) {}))
@@ -77,20 +77,20 @@ func TestAPaperOfTheApplicationIsPrivateOrWarnedAbout(t *testing.T) {
 func TestDaysIncludeBothEndsAndReceiptsDiffer(t *testing.T) {
 	t.Parallel()
 	for last, days := range map[string]any{"2028-02-28": int64(1), "2028-03-01": int64(3), "2028-02-27": nil} {
-		require.Equal(t, days, readAt(t, "leave", "", `"first":"2028-02-28","last":"`+last+`"`).derived["days"], last)
+		require.Equal(t, days, ReadAt(t, "leave", "", `"first":"2028-02-28","last":"`+last+`"`).Derived["days"], last)
 	}
 
-	earlier, err := Publish(templateOfFormat10("expenses").Text(), "XW", "xw-own", 1)
+	earlier, err := Publish(TemplateOfFormat10("expenses").Text(), "XW", "xw-own", 1)
 	require.NoError(t, err)
 	for numbers, repeats := range map[[2]string]bool{{"7", "7"}: true, {"7", "8"}: false, {"", ""}: false} {
 		row := func(i int) object {
 			return object{"day": "2026-11-02", "item": "纸", "amount": 1, "number": numbers[i]}
 		}
-		form := mustMarshal(object{"receipts": []object{row(0), row(1)}})
-		r, err := intake{noEarlierCases{}, earlier}.readForm(t.Context(), form, procedure.Filer{}, friday)
+		form := MustMarshal(object{"receipts": []object{row(0), row(1)}})
+		r, err := FormIntake{Reads: NoEarlierCases{}, Published: earlier}.ReadForm(t.Context(), form, procedure.Filer{}, Friday)
 		require.NoError(t, err)
 		require.Equal(t, repeats,
-			findFirst(r.findings, func(f procedure.Finding) bool { return f.Code == "form.twice" }) != nil, numbers)
+			findFirst(r.Findings, func(f procedure.Finding) bool { return f.Code == "form.twice" }) != nil, numbers)
 	}
 }
 
@@ -108,13 +108,13 @@ func TestTickedChoicesAreCountedAndAShareMayExceedOne(t *testing.T) {
 		Field{Name: "wanted", Title: "申请面积", Type: procedure.FieldNumber, Places: 2},
 	)
 
-	d.askIf("several", reaches("ticked", 2)).askIf("larger", share("wanted", 3, 2, true, "area"))
+	AskIf(AskIf(d, "several", Reaches("ticked", 2)), "larger", ShareOf("wanted", 3, 2, true, "area"))
 	require.Empty(t, Check(d).Flaws)
 	form := householdForm(object{"needs": []string{"残疾", "失业"}, "area": 200, "wanted": 301})
 
-	r, err := intake{district{}, &Published{Definition: d}}.readForm(t.Context(), form, procedure.Filer{}, friday)
+	r, err := FormIntake{Reads: SampleDistrict{}, Published: &Published{Definition: d}}.ReadForm(t.Context(), form, procedure.Filer{}, Friday)
 	require.NoError(t, err)
-	require.Equal(t, int64(2), r.derived["ticked"])
-	require.True(t, r.values.Hold(d.Line("larger").When))
-	require.False(t, r.values.With(Value{Name: "wanted", Is: "300"}).Hold(d.Line("larger").When))
+	require.Equal(t, int64(2), r.Derived["ticked"])
+	require.True(t, r.Values.Hold(d.Line("larger").When))
+	require.False(t, r.Values.With(Value{Name: "wanted", Is: "300"}).Hold(d.Line("larger").When))
 }

@@ -420,14 +420,15 @@ func (l *Line) hasLists() bool { return l.Each != nil || l.Every != nil || len(l
 func (p Period) Length() calendar.Period { return calendar.Period{N: p.N, Unit: p.Unit} }
 
 // Lines returns pointers to all lines of d.Order, including nested ones; each line comes before those nested in it.
-func (d *Definition) Lines() []*Line { return flattenLines(d.Order) }
+func (d *Definition) Lines() []*Line { return FlattenLines(d.Order) }
 
-func flattenLines(list []Line) []*Line {
+// FlattenLines returns the lines of a list and of all lists nested in it, in the order of the file.
+func FlattenLines(list []Line) []*Line {
 	all := slices.Grow([]*Line(nil), 2*len(list)) // with room for nested lines
 	for i := range list {
 		all = append(all, &list[i])
 		for _, inner := range list[i].Lists() {
-			all = append(all, flattenLines(inner)...)
+			all = append(all, FlattenLines(inner)...)
 		}
 	}
 	return all
@@ -435,11 +436,11 @@ func flattenLines(list []Line) []*Line {
 
 // Line returns the line with the given name, or nil.
 func (d *Definition) Line(name string) *Line {
-	return findLine(d.Order, func(l *Line) bool { return l.Name == name })
+	return FindLine(d.Order, func(l *Line) bool { return l.Name == name })
 }
 
-// findLine returns the first line of flattenLines(list) that matches, or nil, without making that list.
-func findLine(list []Line, matches func(*Line) bool) *Line {
+// FindLine returns the first line of flattenLines(list) that matches, or nil, without making that list.
+func FindLine(list []Line, matches func(*Line) bool) *Line {
 	for i := range list {
 		line := &list[i]
 		if matches(line) {
@@ -450,7 +451,7 @@ func findLine(list []Line, matches func(*Line) bool) *Line {
 		}
 
 		for _, inner := range line.Lists() {
-			if found := findLine(inner, matches); found != nil {
+			if found := FindLine(inner, matches); found != nil {
 				return found
 			}
 		}
@@ -458,8 +459,8 @@ func findLine(list []Line, matches func(*Line) bool) *Line {
 	return nil
 }
 
-// hasLine reports whether some line matches, at any depth.
-func (d *Definition) hasLine(matches func(*Line) bool) bool { return findLine(d.Order, matches) != nil }
+// HasLine reports whether some line matches, at any depth.
+func (d *Definition) HasLine(matches func(*Line) bool) bool { return FindLine(d.Order, matches) != nil }
 
 // Stage returns the stage of the line with the given name, or nil.
 func (d *Definition) Stage(name string) *Stage {
@@ -494,9 +495,9 @@ func (s *Stage) Answer(code procedure.Answer) *Answer {
 	return nil
 }
 
-// hasAnswer reports whether some answer of some stage satisfies is.
-func (d *Definition) hasAnswer(is func(Answer) bool) bool {
-	return d.hasLine(func(l *Line) bool {
+// HasAnswer reports whether some answer of some stage satisfies is.
+func (d *Definition) HasAnswer(is func(Answer) bool) bool {
+	return d.HasLine(func(l *Line) bool {
 		return l.Ask != nil && slices.ContainsFunc(l.Ask.Answers, is)
 	})
 }

@@ -14,38 +14,39 @@ var interimPattern = regexp.MustCompile(
 		`会议|参加|征求|[延改]期|延长|进[度展]|正在|另行|[转移][交送办]|缴|整改|材料领取|领取材料`,
 )
 
-// mayGrant is the meaning of a letter to the applicant whose wording neither decides nor says that it is interim. Such
+// MayGrant is the meaning of a letter to the applicant whose wording neither decides nor says that it is interim. Such
 // a letter counts as a grant if the application has been consented to when it is issued. That is enough for a warning,
 // but not for voiding the letter.
-const mayGrant Meaning = "may grant"
+const MayGrant Meaning = "may grant"
 
-func (l *Line) hasUndeclaredLetter() bool { return l.Issue != nil && l.Issue.Means == "" }
+// HasUndeclaredLetter reports whether l issues a letter that does not declare its meaning.
+func (l *Line) HasUndeclaredLetter() bool { return l.Issue != nil && l.Issue.Means == "" }
 
-// guessAnnouncement returns the decision that the letter of l seems to announce, mayGrant, or "".
-func (d *Definition) guessAnnouncement(l Line) Meaning {
-	if worded := readDecision(l.Issue.Title, l.Issue.Text); worded != "" {
+// GuessAnnouncement returns the decision that the letter of l seems to announce, mayGrant, or "".
+func (d *Definition) GuessAnnouncement(l Line) Meaning {
+	if worded := ReadDecision(l.Issue.Title, l.Issue.Text); worded != "" {
 		return worded
 	}
 
 	refusesTo := func(a Answer) bool { return a.Means == MeansRefusal && a.Then == l.Name }
-	words, end := l.Issue.Title+"。"+l.Issue.Text, cmp.Or(d.endAfterDocuments(l), &End{})
-	isToApplicant := l.Issue.Applicant || l.Issue.To == "" || len(variablesIn(l.Issue.To)) > 0
+	words, end := l.Issue.Title+"。"+l.Issue.Text, cmp.Or(d.EndAfterDocuments(l), &End{})
+	isToApplicant := l.Issue.Applicant || l.Issue.To == "" || len(VariablesIn(l.Issue.To)) > 0
 	switch {
-	case end.turnsDown() || d.hasAnswer(refusesTo):
+	case end.TurnsDown() || d.HasAnswer(refusesTo):
 		return MeansRefusal
 	case isToApplicant && !hedgePattern.MatchString(words) && !interimPattern.MatchString(words):
-		return mayGrant
+		return MayGrant
 	}
 	return ""
 }
 
 // readsAsGrant reports whether the letter of l is taken to grant the application.
 func (d *Definition) readsAsGrant(l Line) bool {
-	appliesToo := func(o *Line) bool { return len(o.When) == 0 || equalJSON(o.When, l.When) }
-	refusesNext := func(o *Line) bool { return o.TurnsDown() && o.End == d.endAfterDocuments(l) && appliesToo(o) }
-	refuses := readDecision(l.Issue.Text) == MeansRefusal || d.hasLine(refusesNext)
+	appliesToo := func(o *Line) bool { return len(o.When) == 0 || EqualJSON(o.When, l.When) }
+	refusesNext := func(o *Line) bool { return o.TurnsDown() && o.End == d.EndAfterDocuments(l) && appliesToo(o) }
+	refuses := ReadDecision(l.Issue.Text) == MeansRefusal || d.HasLine(refusesNext)
 	return !refuses && !interimPattern.MatchString(l.Issue.Title) &&
-		readDecision(l.Issue.Title, l.Issue.Text) == MeansConsent
+		ReadDecision(l.Issue.Title, l.Issue.Text) == MeansConsent
 }
 
 // guessLetterMeaning returns the declaration with which the letter of l has the effect that it has without one.
@@ -53,7 +54,7 @@ func (d *Definition) guessLetterMeaning(l Line) Meaning {
 	switch {
 	case d.readsAsGrant(l):
 		return MeansConsent
-	case d.guessAnnouncement(l) == MeansRefusal:
+	case d.GuessAnnouncement(l) == MeansRefusal:
 		return MeansRefusal
 	}
 	return MeansDone
@@ -61,13 +62,13 @@ func (d *Definition) guessLetterMeaning(l Line) Meaning {
 
 // WithLettersDeclared returns d, or a copy in which each letter that declared nothing has its guessed meaning.
 func (d *Definition) WithLettersDeclared() *Definition {
-	if !d.hasLine((*Line).hasUndeclaredLetter) {
+	if !d.HasLine((*Line).HasUndeclaredLetter) {
 		return d
 	}
 
-	declared, running := d.clone(), d.Expand()
+	declared, running := d.Clone(), d.Expand()
 	for _, l := range declared.Lines() {
-		if l.hasUndeclaredLetter() {
+		if l.HasUndeclaredLetter() {
 			l.Issue.Means = running.guessLetterMeaning(*l)
 		}
 	}

@@ -31,10 +31,10 @@ var formerSteps = sync.OnceValue(func() (steps map[string]map[string]formerStep)
 	return steps
 })
 
-// borrowMeanings gives the answers that d has kept from its template, and that declare nothing, the meanings that they
+// BorrowMeanings gives the answers that d has kept from its template, and that declare nothing, the meanings that they
 // have there. Its lines get the template's waivers. So a copy of an earlier release's template is judged as that
 // template is today.
-func (d *Definition) borrowMeanings() {
+func (d *Definition) BorrowMeanings() {
 	for _, l := range d.Lines() {
 		step := formerSteps()[d.Template][l.Name]
 		l.Nonbinding, l.Unapproved = cmp.Or(l.Nonbinding, step.Nonbinding), cmp.Or(l.Unapproved, step.Unapproved)

@@ -16,21 +16,3 @@ func TestAChoiceIsPassedToALinkedCaseByItsFormerTitle(t *testing.T) {
 	require.JSONEq(t, `"owners_committee"`, string(ToChildValue(child, "proposer", []byte(`"业委会或者物管会"`))))
 	require.JSONEq(t, `"不用报送"`, string(ToChildValue(child, "proposer", []byte(`"不用报送"`))))
 }
-
-func TestAFileMayUseTheFormerTitlesOfValues(t *testing.T) {
-	t.Parallel()
-	for code, titles := range formerTitles {
-		require.Subset(t, chineseWordsFor(code)[1:], titles)
-	}
-}
-
-func TestRenamedStepsInTheFormerWordingAreRecognised(t *testing.T) {
-	t.Parallel()
-	renamed := storedCopy(t, "resolution").Expand()
-	for _, l := range renamed.Lines() {
-		l.Name += "_own"
-	}
-
-	want := matchCounterparts(storedCopy(t, "resolution").Expand(), renamed)
-	require.Equal(t, want, matchCounterparts(Template("resolution").Expand(), renamed))
-}

@@ -11,7 +11,7 @@ import (
 
 // letterMeaning returns what the letter of l declares, or else what is guessed for it.
 func (d *Definition) letterMeaning(l Line) Meaning {
-	if l.hasUndeclaredLetter() {
+	if l.HasUndeclaredLetter() {
 		return d.guessLetterMeaning(l)
 	}
 	return l.Issue.Means
@@ -22,13 +22,13 @@ func (d *Definition) describeLetterMeaning(l Line) string {
 	if l.Issue == nil {
 		return ""
 	}
-	return "（" + letterWords[d.letterMeaning(l)] + "）"
+	return "（" + LetterWords[d.letterMeaning(l)] + "）"
 }
 
 // Grants reports whether the line l issues a letter that grants the application, and that a later refusal would void.
 // It is false for the letter of a single period, and for one that needs no approval.
 func (d *Definition) Grants(l Line) bool {
-	return l.Issue != nil && l.Unapproved == "" && !d.isPeriodic(l) && d.letterMeaning(l) == MeansConsent
+	return l.Issue != nil && l.Unapproved == "" && !d.IsPeriodic(l) && d.letterMeaning(l) == MeansConsent
 }
 
 // VoidingLetter returns the letter that withdraws the letter grant when the case is turned down at the line end. It has
@@ -38,7 +38,7 @@ func (d *Definition) VoidingLetter(grant procedure.IssuedLetter, end Line, value
 	const title = "case.voided"
 	reason := variableFor(CaseReason)
 	refuser := d.findDeciders(end, values).refuser
-	if refuser != "" && (grant.Applicant || d.Stage(refuser).Internal) && !d.answerOf(values.Get(refuser)).Told {
+	if refuser != "" && (grant.Applicant || d.Stage(refuser).Internal) && !d.AnswerOf(values.Get(refuser)).Told {
 		reason = end.End.Text
 	}
 
@@ -55,7 +55,7 @@ func (d *Definition) VoidingLetter(grant procedure.IssuedLetter, end Line, value
 	letter.Subject = grant.Subject
 	letter.To = grant.To
 	letter.Withdraws = true
-	for _, name := range variablesIn(grant.To) {
+	for _, name := range VariablesIn(grant.To) {
 		letter.Values[name] = cmp.Or(letter.Values[name], grant.Values[name])
 		letter.Private = appendMissing(letter.Private, textIf(slices.Contains(grant.Private, name), name))
 	}
@@ -64,4 +64,4 @@ func (d *Definition) VoidingLetter(grant procedure.IssuedLetter, end Line, value
 }
 
 // TurnsDown reports whether the line l ends the case with its application turned down.
-func (l Line) TurnsDown() bool { return l.End != nil && l.End.turnsDown() }
+func (l Line) TurnsDown() bool { return l.End != nil && l.End.TurnsDown() }

@@ -95,7 +95,7 @@ func (d *Definition) newGraphBuilder() *graphBuilder {
 		arrival: map[[2]string]string{},
 	}
 
-	if first := findLine(d.Order, func(l *Line) bool { return l.Ask != nil }); first != nil {
+	if first := FindLine(d.Order, func(l *Line) bool { return l.Ask != nil }); first != nil {
 		c.phase = first.Ask.phase()
 	}
 	chart.AddEdge(c.g, procedure.GraphEdge{To: firstName(d.Order, "")})
@@ -139,7 +139,7 @@ func (c *graphBuilder) connectLines() {
 func (c *graphBuilder) detachChanges() {
 	ofOrder := reachFrom("", c.g.Edges)
 	for _, l := range c.d.Order {
-		if !l.isAnytime() {
+		if !l.IsAnytime() {
 			continue
 		}
 		own := slices.DeleteFunc(reachFrom(l.Name, c.g.Edges), func(id string) bool {
@@ -211,8 +211,8 @@ func (c *graphBuilder) addLine(l Line, next string) {
 		c.addRepetition(l, onward)
 	case l.Each != nil || len(l.Side) > 0:
 		c.addLanes(l, next, branch)
-	case l.objectionStage() != "":
-		stage := l.objectionStage()
+	case l.ObjectionStage() != "":
+		stage := l.ObjectionStage()
 		chart.AddEdge(c.g, procedure.GraphEdge{From: l.Name, To: stage, Label: "有异议"})
 		chart.AddEdge(c.g, procedure.GraphEdge{From: l.Name, To: c.d.lineAfterObjections(l, next)})
 	case l.End != nil && len(l.When) > 0:
@@ -247,7 +247,7 @@ func (c *graphBuilder) addLine(l Line, next string) {
 // the answers alone.
 func (d *Definition) labelTests(tests []Test) string {
 	if len(tests) != 1 || tests[0].Not || d.Stage(tests[0].Of) == nil {
-		return d.describeTests(tests)
+		return d.DescribeTests(tests)
 	}
 	var said []string
 	for _, a := range d.Stage(tests[0].Of).Answers {
@@ -255,21 +255,21 @@ func (d *Definition) labelTests(tests []Test) string {
 			said = append(said, a.summary())
 		}
 	}
-	return cmp.Or(strings.Join(said, "、"), d.describeTests(tests))
+	return cmp.Or(strings.Join(said, "、"), d.DescribeTests(tests))
 }
 
 // describeStep returns the step of a line.
 func (c *graphBuilder) describeStep(l Line) procedure.GraphStep {
 	d := c.d
 	s := procedure.GraphStep{ID: l.Name, Line: l.Name, Kind: procedure.StepWait, Applies: d.mayBe(l.When, true)}
-	s.When = cmp.Or(d.describeRange(d.assume(passage{}, l.When, true)), d.describeTests(l.When))
+	s.When = cmp.Or(d.describeRange(d.assume(passage{}, l.When, true)), d.DescribeTests(l.When))
 	phase := c.phase
 	switch {
 	case l.Ask != nil:
 		s.Kind = procedure.StepTask
 		s.Title = l.Ask.Title
 		s.Stages = []string{l.Name}
-		s.Who, phase = cmp.Or(l.Ask.System, joinWords(l.Ask.starters(), d.describePost)), l.Ask.phase()
+		s.Who, phase = cmp.Or(l.Ask.System, joinWords(l.Ask.Starters(), d.describePost)), l.Ask.phase()
 	case l.Open != nil:
 		s.Title, s.Waits = l.Open.Name(), []string{procedure.WaitChild}
 		s.Stages = []string{l.Name + procedure.ChildStartSuffix, l.Name + procedure.ChildFailedSuffix}
@@ -289,7 +289,7 @@ func (c *graphBuilder) describeStep(l Line) procedure.GraphStep {
 		s.Title, s.Waits = "每隔 "+l.Every.Period.Length().String(), []string{l.Name}
 	case l.Phase != "":
 		s.Kind = stepAuto
-		s.Title = d.describeLine(l)
+		s.Title = d.DescribeLine(l)
 		phase = d.phaseOfExecution(l)
 	case l.End != nil && len(l.When) == 0:
 		s.Kind = procedure.StepEnd
@@ -299,7 +299,7 @@ func (c *graphBuilder) describeStep(l Line) procedure.GraphStep {
 			s.Title = "办结"
 		}
 	default:
-		s.Kind, s.Title = stepAuto, d.describeLine(l)
+		s.Kind, s.Title = stepAuto, d.DescribeLine(l)
 	}
 
 	if c.group == "" {
@@ -320,7 +320,7 @@ func (d *Definition) phaseOfExecution(l Line) string {
 		if next.Ask != nil {
 			return next.Ask.phase()
 		}
-		if !next.canFallThrough() {
+		if !next.CanFallThrough() {
 			break
 		}
 	}
@@ -329,13 +329,13 @@ func (d *Definition) phaseOfExecution(l Line) string {
 
 // describePost returns the title of the post that w names.
 func (d *Definition) describePost(w Who) string {
-	if n := d.findNaming(w.At); n != nil {
-		return cmp.Or(n.Title, d.postTitle(n.Role))
+	if n := d.FindNaming(w.At); n != nil {
+		return cmp.Or(n.Title, d.PostTitle(n.Role))
 	}
-	if w.isFiler() {
+	if w.IsFiler() {
 		return filerTitle
 	}
-	return cmp.Or(w.Leader.Title(), d.postTitle(w.Role))
+	return cmp.Or(w.Leader.Title(), d.PostTitle(w.Role))
 }
 
 // exitsOf returns the answers, the returns and the silence of a stage, each with a line that it leads to. An answer
@@ -412,10 +412,10 @@ func (c *graphBuilder) addRepetition(l Line, onward procedure.GraphEdge) {
 // lineAfterObjections returns the step that follows a display without objections: next, or the line after it if next
 // investigates them.
 func (d *Definition) lineAfterObjections(display Line, next string) string {
-	if next != display.objectionStage() {
+	if next != display.ObjectionStage() {
 		return next
 	}
-	g := &graph{d: d, after: map[string]string{}}
+	g := &ControlGraph{d: d, after: map[string]string{}}
 	g.linkSuccessors(d.Order, "")
 	return g.after[next]
 }
@@ -425,9 +425,9 @@ func (d *Definition) lineAfterObjections(display Line, next string) string {
 func (d *Definition) mayBe(tests []Test, wanted bool) procedure.CaseTest {
 	comesLater := func(name string) bool {
 		return name != CaseFiler &&
-			(!d.isFiledField(name) || (d.Field(name).Computed != nil && !d.isComputedFromFiling(name)))
+			(!d.IsFiledField(name) || (d.Field(name).Computed != nil && !d.isComputedFromFiling(name)))
 	}
-	if len(tests) == 0 || slices.ContainsFunc(namesIn(tests...), comesLater) {
+	if len(tests) == 0 || slices.ContainsFunc(NamesIn(tests...), comesLater) {
 		return nil
 	}
 	return func(f procedure.Filing) bool {

@@ -74,10 +74,10 @@ func (c *graphBuilder) leave(e procedure.GraphEdge) passage {
 
 	mayChange := func(read string) bool {
 		f := c.d.Field(read)
-		return read == e.From || c.d.isUpdatable(read) || l.Ask.rewrites(read) || (f != nil && f.At == e.From)
+		return read == e.From || c.d.IsUpdatable(read) || l.Ask.Rewrites(read) || (f != nil && f.At == e.From)
 	}
 	if l != nil && l.Every == nil && (l.Ask == nil || !l.Ask.Corrects) &&
-		!slices.ContainsFunc(namesIn(l.When...), mayChange) {
+		!slices.ContainsFunc(NamesIn(l.When...), mayChange) {
 		p.known = append(p.known, claim{c.d.simplifyTests(l.When), true})
 	}
 	if to := c.forkOf(e.To); to != nil && c.returnsToAsker(e) {
@@ -184,7 +184,7 @@ func (c *graphBuilder) alignAlternatives() {
 		}
 		if before != nil && c.forkOf(l.Name) != nil &&
 			len(c.d.samplePassage(c.d.assume(c.leave(procedure.GraphEdge{From: before.Name}), l.When, true))) == 0 {
-			approval := textIf(slices.ContainsFunc(l.Ask.Answers, Answer.agrees), "按条件审批")
+			approval := textIf(slices.ContainsFunc(l.Ask.Answers, Answer.Agrees), "按条件审批")
 			common := cmp.Or(aligned[before.Name], before.Ask.Segment, l.Ask.Segment, approval, "按条件办理")
 			aligned[before.Name], aligned[l.Name] = common, cmp.Or(l.Ask.Segment, common)
 			moved[before.Ask.phase()] = common
@@ -194,7 +194,7 @@ func (c *graphBuilder) alignAlternatives() {
 
 	for i, s := range c.g.Steps {
 		if c.d.Stage(s.ID) != nil { // its correction and the steps below it go where it goes
-			moved[s.Phase] = aligned[strings.TrimSuffix(s.ID, supplySuffix)]
+			moved[s.Phase] = aligned[strings.TrimSuffix(s.ID, SupplySuffix)]
 		}
 		c.g.Steps[i].Phase = cmp.Or(moved[s.Phase], s.Phase)
 	}

@@ -138,7 +138,7 @@ func TestACaseReturnsToTheTierThatSentIt(t *testing.T) {
 	upTo := Test{Of: "sum", MoreThan: new(int64(100)), Not: true}
 	targets := func(from string, d *Definition) (all []string) {
 		for _, e := range d.Picture().Graph.Edges {
-			if e.From == from && !strings.HasSuffix(e.To, droppedSuffix) {
+			if e.From == from && !strings.HasSuffix(e.To, DroppedSuffix) {
 				all = append(all, e.To)
 			}
 		}
@@ -213,7 +213,7 @@ func TestATemplateIsDrawnWithAWayRoundItsApprovalsOnlyIfACaseTakesIt(t *testing.
 	for _, name := range Templates() {
 		d := Template(name).Expand()
 		approves := func(line string) bool {
-			return d.Stage(line) != nil && slices.ContainsFunc(d.Stage(line).Answers, Answer.agrees)
+			return d.Stage(line) != nil && slices.ContainsFunc(d.Stage(line).Answers, Answer.Agrees)
 		}
 		completes := func(line string) bool {
 			return d.Line(line) != nil && d.Line(line).End != nil && d.Line(line).End.State == procedure.Completed

@@ -35,16 +35,16 @@ type Opening struct {
 // Picture returns the picture of a draft, which may have flaws. It returns nil if the draft is far too long, or if its
 // lines cannot be told apart by their names.
 func (d *Definition) Picture() *Picture {
-	if len(d.Lines()) > 2*maxLines {
+	if len(d.Lines()) > 2*MaxLines {
 		return nil
 	}
 
-	ended := d.clone()
-	if len(d.Order) == 0 || d.Order[len(d.Order)-1].canFallThrough() {
+	ended := d.Clone()
+	if len(d.Order) == 0 || d.Order[len(d.Order)-1].CanFallThrough() {
 		ended.Order = append(ended.Order, Line{Name: unfinishedStep, End: &End{State: procedure.Completed}})
 	}
 	run := ended.Expand()
-	if run.hasLine(func(l *Line) bool { return l.Name == "" || run.Line(l.Name) != l }) {
+	if run.HasLine(func(l *Line) bool { return l.Name == "" || run.Line(l.Name) != l }) {
 		return nil
 	}
 
@@ -86,11 +86,11 @@ func (d *Definition) Picture() *Picture {
 // from the end of a change back to that line.
 func (c *graphBuilder) attachChanges() {
 	execution := ""
-	if first := findLine(c.d.Order, func(l *Line) bool { return l.Phase != "" }); first != nil {
+	if first := FindLine(c.d.Order, func(l *Line) bool { return l.Phase != "" }); first != nil {
 		execution = first.Name
 	}
 	for _, l := range c.d.Order {
-		if l.isAnytime() {
+		if l.IsAnytime() {
 			e := procedure.GraphEdge{From: execution, To: l.Name, Label: "随时发起"}
 			c.exits, c.g.Edges = append(c.exits, e), append(c.g.Edges, e)
 		}
@@ -117,7 +117,7 @@ func (c *graphBuilder) listOpenings() (all []Opening) {
 		for i, list := range l.Lists() {
 			add(l.Name, firstName(list, after), &i)
 		}
-		if len(l.Lists()) == 0 && l.canFallThrough() {
+		if len(l.Lists()) == 0 && l.CanFallThrough() {
 			add(l.Name, after, nil)
 		}
 	}

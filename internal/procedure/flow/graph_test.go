@@ -79,6 +79,6 @@ func TestAWaitAfterTheApprovalIsNoPartOfItsPhase(t *testing.T) {
 	t.Parallel()
 	d := newBenefit()
 	require.Equal(t, "monthly", d.Flowchart().Step("month").Phase)
-	d.remove("monthly")
+	Remove(d, "monthly")
 	require.Equal(t, "执行", d.Flowchart().Step("month").Phase)
 }

@@ -27,12 +27,12 @@ const maxCombinations = 1000
 
 // names returns the names that a claim reads, sorted and each once.
 func (k claim) names() []string {
-	return slices.Compact(slices.Sorted(slices.Values(namesIn(k.tests...))))
+	return slices.Compact(slices.Sorted(slices.Values(NamesIn(k.tests...))))
 }
 
 // testsOn returns the tests on a name in the claims of a passage.
 func (p passage) testsOn(name string) []Test {
-	all := flattenTests(slices.Concat(slicex.Map(p.known, func(k claim) []Test { return k.tests })...))
+	all := FlattenTests(slices.Concat(slicex.Map(p.known, func(k claim) []Test { return k.tests })...))
 	return slices.DeleteFunc(all, func(t Test) bool { return t.Of != name })
 }
 
@@ -43,7 +43,7 @@ func (d *Definition) simplifyTests(tests []Test) []Test {
 		if t.Share != nil || t.Before != nil || t.After != nil ||
 			cmp.Or(d.Field(t.Of), &Field{}).Type == procedure.FieldChoices {
 			t.Not, t.Or = false, nil
-			t = Test{Of: string(mustMarshal(t)), Is: []string{Yes}}
+			t = Test{Of: string(MustMarshal(t)), Is: []string{Yes}}
 		}
 		t.Not, t.Or = not, or
 		return t
@@ -83,9 +83,9 @@ func (d *Definition) sampleName(p passage, name string) (all Values) {
 	all = slicex.Map(f.Choices, func(o Choice) Value { return Value{Name: name, Is: o.Title, Group: o.Group} })
 	var named []string
 	for _, t := range p.testsOn(name) {
-		if n, ok := t.threshold(); ok {
+		if n, ok := t.Threshold(); ok {
 			named = appendMissing(named, strconv.FormatInt(n-1, 10), strconv.FormatInt(n, 10))
-		} else if !f.hasChoices() {
+		} else if !f.HasChoices() {
 			named = appendMissing(named, t.Is...)
 		}
 	}
@@ -111,12 +111,12 @@ func (d *Definition) describeRange(p passage) string {
 
 	f, samples := d.Field(names[0]), d.samplePassage(p)
 	has := func(n int64) bool {
-		return slices.ContainsFunc(samples, func(values Values) bool { return values.Get(f.Name).number() == n })
+		return slices.ContainsFunc(samples, func(values Values) bool { return values.Get(f.Name).Number() == n })
 	}
 
 	bounds := map[int64]string{}
 	for _, t := range p.testsOn(f.Name) {
-		if n, ok := t.threshold(); ok && has(n) != has(n-1) {
+		if n, ok := t.Threshold(); ok && has(n) != has(n-1) {
 			t.Not = !has(n)
 			bounds[n] = strings.NewReplacer(".00 ", " ", "（含）", "").Replace(describeThreshold(t, *f))
 		}

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow/solver"
 )
 
@@ -24,34 +23,20 @@ func (h Happened) Title() string {
 	return map[Happened]string{ByToday: "不晚于填写当天", DuringStage: "本环节开始之日至填写当天"}[h]
 }
 
-// checkPastDateSetting checks that Field.Happened is set only on a date that a user enters, and
-// contradicts no other limit.
-func (c *checker) checkPastDateSetting(f Field) {
-	switch bound := c.d.Field(f.Within); {
-	case f.Happened == "":
-	case f.Happened.Title() == "" || f.Type != procedure.FieldDate || f.Computed != nil || f.Ahead != nil:
-		c.addFlaw("form.happened", "仅手工填写的日期字段可限定为已发生的日期，且不得同时设置提前时长")
-	case f.Happened == DuringStage && f.At == "":
-		c.addFlaw("form.happened", "发起时填写的日期和表格中的日期，仅可限定为不晚于填写当天")
-	case bound != nil && bound.At == f.At && bound.Ahead != nil:
-		c.addFlaw("form.happened", "本字段不得早于%s，但该日期晚于填写当天，无法通过校验", c.d.displayName(f.Within))
-	}
-}
-
 // checkPastDate adds a finding if day breaks f.Happened: it is after today, after a filing that asks for f, or
 // before f's stage.
-func (r *formReader) checkPastDate(f Field, day calendar.Date) {
-	filed, opened := r.values.Get(FiledOn).number(), calendar.DateOf(r.who.Opened)
+func (r *FormReader) checkPastDate(f Field, day calendar.Date) {
+	filed, opened := r.Values.Get(FiledOn).Number(), calendar.DateOf(r.who.Opened)
 	switch {
 	case f.Happened == "":
 	case day.After(r.today):
 		r.addError("form.future", f, "「%s」须为已发生的日期，不得晚于今天 %s", f.Title, r.today.Long())
-	case f.At == "" && filed != missing && solver.DayNumber(day) > filed:
+	case f.At == "" && filed != NoNumber && solver.DayNumber(day) > filed:
 		// not in a row: a correction may add one about something later
 		r.addError("form.future", f, "「%s」不得晚于发起当天 %s", f.Title, solver.DayOf(filed).Long())
 	case f.Happened == DuringStage && !r.who.Opened.IsZero() && day.Before(opened):
 		r.addError("form.early", f, "「%s」不得早于 %s，即办件到达%s环节的日期",
-			f.Title, opened.Long(), r.Definition.displayName(f.At))
+			f.Title, opened.Long(), r.Definition.DisplayName(f.At))
 	}
 }
 
@@ -65,18 +50,18 @@ func (d *Definition) HappenedOn(today calendar.Date, stage string, form, before 
 		switch {
 		case i < 0:
 		case f.Happened != "" && f.At == stage:
-			moved[i] = f.valueOfNumber(solver.DayNumber(today))
+			moved[i] = f.ValueOfNumber(solver.DayNumber(today))
 		case f.Happened != "" && before.Get(f.Name).Is != "":
 			moved[i] = before.Get(f.Name)
-		case f.op() == OpAfter && moved.Get(f.Computed.Of[0]).number() != missing:
-			moved[i] = f.valueOfNumber(
-				solver.DayNumber(f.Computed.Period.toGap().addTo(solver.DayOf(moved.Get(f.Computed.Of[0]).number()))),
+		case f.Op() == OpAfter && moved.Get(f.Computed.Of[0]).Number() != NoNumber:
+			moved[i] = f.ValueOfNumber(
+				solver.DayNumber(f.Computed.Period.ToGap().AddTo(solver.DayOf(moved.Get(f.Computed.Of[0]).Number()))),
 			)
 		}
 	}
 
-	if slices.ContainsFunc(flattenTests(d.allTests()), func(t Test) bool {
-		return moved.meetsIgnoringNot(t) != form.meetsIgnoringNot(t)
+	if slices.ContainsFunc(FlattenTests(d.AllTests()), func(t Test) bool {
+		return moved.MeetsIgnoringNot(t) != form.MeetsIgnoringNot(t)
 	}) {
 		return form
 	}
@@ -84,17 +69,12 @@ func (d *Definition) HappenedOn(today calendar.Date, stage string, form, before 
 	return moved
 }
 
-// endsFixedPeriod reports whether f is a date that is computed by adding a legally fixed period to another date.
-func (f Field) endsFixedPeriod() bool {
-	return f.op() == OpAfter && f.Computed.Period != nil && f.Computed.Period.Fixed
-}
-
 // recordsOutsideAct reports whether an answer to the stage of l records work that was done, or the outcome of a
 // meeting. A stage is taken for a meeting if it asks for a past day, or if it can refuse and otherwise only reports
 // that it was held.
 func (d *Definition) recordsOutsideAct(l Line, a Answer) bool {
 	isWork := func(a Answer) bool {
-		return a.Means == MeansDone || (a.Means == "" && a.Told && !a.agrees() && !a.readsAsRefusal())
+		return a.Means == MeansDone || (a.Means == "" && a.Told && !a.Agrees() && !a.ReadsAsRefusal())
 	}
 	isMeeting := slices.ContainsFunc(d.Form, func(f Field) bool { return f.At == l.Name && f.Happened != "" }) ||
 		(a.Means == MeansRefusal && isWork(l.Ask.Answers[0]))

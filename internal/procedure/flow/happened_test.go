@@ -16,13 +16,13 @@ func refusalOf(t *testing.T, d *Definition, stage, field, form string) string {
 	require.NoError(t, err)
 	opened := calendar.Date{Year: 2026, Month: 6, Day: 10}
 
-	r, err := intake{noEarlierCases{}, p}.readForm(t.Context(), []byte("{"+form+"}"), procedure.Filer{
+	r, err := FormIntake{Reads: NoEarlierCases{}, Published: p}.ReadForm(t.Context(), []byte("{"+form+"}"), procedure.Filer{
 		Stage:  stage,
 		Opened: opened.End().Add(-1e9),
 	}, opened.AddDays(10).Start())
 	require.NoError(t, err)
 
-	for _, f := range r.findings {
+	for _, f := range r.Findings {
 		if f.Field == field && f.Level == procedure.Block {
 			return f.Message
 		}
@@ -73,13 +73,13 @@ func TestTemplatesRefuseImpossibleDaysAndTotals(t *testing.T) {
 	}
 
 	require.Equal(t, int64(50_001),
-		readAt(t, "relief", "inquiry", `"advanced":150000,"amount":200001`).derived["remainder"])
-	require.Equal(t, int64(200_001), readAt(t, "relief", "inquiry", `"amount":200001`).derived["remainder"])
+		ReadAt(t, "relief", "inquiry", `"advanced":150000,"amount":200001`).Derived["remainder"])
+	require.Equal(t, int64(200_001), ReadAt(t, "relief", "inquiry", `"amount":200001`).Derived["remainder"])
 }
 
 func TestADayDuringAStageIsNotBeforeItsOpening(t *testing.T) {
 	t.Parallel()
-	d := templateOfFormat9("membership")
+	d := TemplateOfFormat9("membership")
 	require.Empty(t, refusalOf(t, d, "admit", "admitted_on", `"admitted_on":"2026-06-10"`))
 	require.Equal(t, "「接收大会的日期」不得早于 2026年6月10日（周三），即办件到达「接收预备党员的大会」环节的日期",
 		refusalOf(t, d, "admit", "admitted_on", `"admitted_on":"2026-06-09"`))
@@ -121,11 +121,11 @@ func TestACopyKeepsThePeriodsOfAdmission(t *testing.T) {
 
 func TestAFailedCountGivesItsFigures(t *testing.T) {
 	t.Parallel()
-	r := readAt(t, "membership", "admit", `"entitled":10,"attending":5,"in_favour":6`)
+	r := ReadAt(t, "membership", "admit", `"entitled":10,"attending":5,"in_favour":6`)
 	d := r.Definition
 	require.Equal(t, "「其中到会的人数」为 5，未超过「应到会有表决权的正式党员数」10 的 1/2",
-		d.ExplainFailedCount(*d.Line("few_attending"), r.values))
-	require.Empty(t, d.ExplainFailedCount(*d.Line("few_in_favour"), r.values))
+		d.ExplainFailedCount(*d.Line("few_attending"), r.Values))
+	require.Empty(t, d.ExplainFailedCount(*d.Line("few_in_favour"), r.Values))
 }
 
 func TestARefusalOfReliefNamesWhoDecidedAndTheAdvance(t *testing.T) {
@@ -134,7 +134,7 @@ func TestARefusalOfReliefNamesWhoDecidedAndTheAdvance(t *testing.T) {
 	values := Values{
 		{Name: "advance", Is: "paid"},
 		{Name: "large", Is: "object"},
-		d.Field("advanced").valueOfNumber(100_000),
+		d.Field("advanced").ValueOfNumber(100_000),
 	}
 	letter := d.Letter(*d.Line(d.Stage("large").Answer(procedure.Object).Then), values)
 	require.Equal(t, "{large.unit}", letter.Signed)

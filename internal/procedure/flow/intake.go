@@ -32,8 +32,8 @@ type Reads interface {
 	procedure.Registers
 }
 
-// intake validates the forms of all procedures defined as data.
-type intake struct {
+// FormIntake validates the forms of all procedures defined as data.
+type FormIntake struct {
 	Reads
 	*Published
 }
@@ -41,7 +41,7 @@ type intake struct {
 // Intake returns the functions that validate this version's forms, convert them to filings, and read their
 // parties and communities.
 func (p *Published) Intake(r Reads) hook.Intake {
-	i := intake{r, p}
+	i := FormIntake{r, p}
 	return hook.Intake{
 		// A revision may change which fields the applicant would have been asked for, and may name a unit
 		// that he could not.
@@ -53,34 +53,43 @@ func (p *Published) Intake(r Reads) hook.Intake {
 		Corrections: i.correctionRules(),
 		MarkNotices: i.Definition.markNotices,
 		Matter:      i.describeMatter,
-		Tiers:       i.Definition.tiersOfCase,
+		Tiers:       i.Definition.TiersOfCase,
 	}
 }
 
-// fieldLimits are the default and the maximum limit of each field type.
-var fieldLimits = map[procedure.FieldType][2]int64{
+// FieldLimits are the default and the maximum limit of each field type.
+var FieldLimits = map[procedure.FieldType][2]int64{
 	procedure.FieldText: {80, 200}, procedure.FieldLong: {2000, 10_000}, procedure.FieldPhone: {24, 24},
 	procedure.FieldNumber: {1e9, 1e9}, procedure.FieldMoney: {1e13, 1e13}, procedure.FieldUnits: {50, 200},
-	procedure.FieldChoices: {maxChoices, maxChoices}, procedure.FieldRows: {20, 100},
+	procedure.FieldChoices: {MaxChoices, MaxChoices}, procedure.FieldRows: {20, 100},
 	procedure.FieldFile: {usualFiles, maxFiles},
 }
 
-// limit returns the field's maximum (characters, items or value): Most, or the default of its type.
-func (f Field) limit() int64 { return cmp.Or(f.Most, fieldLimits[f.Type][0]*f.scale()) }
+// Limit returns the field's maximum (characters, items or value): Most, or the default of its type.
+func (f Field) Limit() int64 { return cmp.Or(f.Most, FieldLimits[f.Type][0]*f.Scale()) }
 
-// formReader holds the values and findings of a form while it is validated.
-type formReader struct {
-	intake
+// FormReader holds the values and findings of a form while it is validated.
+type FormReader struct {
+	FormIntake
 	who      procedure.Filer
 	today    calendar.Date
-	values   Values
-	findings []procedure.Finding
+	Values   Values
+	Findings []procedure.Finding
 	computedState
 }
 
-// readForm parses a form and computes its computed fields. It validates only the fields that who.Stage fills in,
+// NewFormReader returns a reader that has read these values of a form of d. It knows no district and no earlier case.
+func NewFormReader(d *Definition, values Values) *FormReader {
+	return &FormReader{
+		FormIntake:    FormIntake{Published: &Published{Definition: d}},
+		Values:        values,
+		computedState: computedState{Derived: map[string]any{}},
+	}
+}
+
+// ReadForm parses a form and computes its computed fields. It validates only the fields that who.Stage fills in,
 // corrects or revises: invalid values become findings of the returned reader. A malformed form is an error.
-func (i intake) readForm(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (*formReader, error) {
+func (i FormIntake) ReadForm(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (*FormReader, error) {
 	d := i.Definition
 	var form map[string]json.RawMessage
 	if json.Unmarshal(raw, &form) != nil {
@@ -92,19 +101,19 @@ func (i intake) readForm(ctx context.Context, raw []byte, who procedure.Filer, n
 		}
 	}
 
-	r := &formReader{intake: i, who: who, today: calendar.DateOf(now)}
-	r.derived, r.cases = map[string]any{}, map[string][]claims.PersonCase{}
+	r := &FormReader{FormIntake: i, who: who, today: calendar.DateOf(now)}
+	r.Derived, r.cases = map[string]any{}, map[string][]claims.PersonCase{}
 	filed := calendar.DateOf(cmp.Or(who.Filed, now))
 	filer, err := i.readFiler(ctx, applicantOf(who), filed)
 	if err != nil {
 		return nil, err
 	}
-	r.values = Values{{Name: FiledOn, Is: filed.String()}, filer}
+	r.Values = Values{{Name: FiledOn, Is: filed.String()}, filer}
 	r.markForTriage(form)
 
 	for _, f := range d.Form {
 		if f.Computed != nil {
-			err = r.computeField(ctx, f, form)
+			err = r.ComputeField(ctx, f, form)
 		} else {
 			err = r.readEnteredField(ctx, f, form[f.Name])
 		}
@@ -120,7 +129,7 @@ func (i intake) readForm(ctx context.Context, raw []byte, who procedure.Filer, n
 
 // readEnteredField parses the value of a field that is not computed, and adds it to the reader's values. A value that
 // is missing, or was not asked for, becomes a finding.
-func (r *formReader) readEnteredField(ctx context.Context, f Field, raw json.RawMessage) error {
+func (r *FormReader) readEnteredField(ctx context.Context, f Field, raw json.RawMessage) error {
 	v, err := f.parseValue(raw)
 	if errors.Is(err, errMalformed) {
 		return procedure.Errorf(procedure.Invalid, errMalformed.Code, "表单格式有误：「%s」（%s）的内容类型不符",
@@ -132,7 +141,7 @@ func (r *formReader) readEnteredField(ctx context.Context, f Field, raw json.Raw
 
 	d, who := r.Definition, r.who
 	later := d.isAskedLater(f, who.Stage)
-	asked := !later && r.values.Hold(f.When)
+	asked := !later && r.Values.Hold(f.When)
 	judged := d.validatesFieldAt(f, who.Stage)
 	isFilingResident := who.Case == "" && who.Actor.Role == procedure.Resident
 
@@ -157,7 +166,7 @@ func (r *formReader) readEnteredField(ctx context.Context, f Field, raw json.Raw
 func (d *Definition) validatesFieldAt(f Field, stage string) bool {
 	s := d.Stage(stage)
 	corrects := f.At == "" && s != nil && s.Corrects
-	return f.At == stage || corrects || s.rewrites(f.Name)
+	return f.At == stage || corrects || s.Rewrites(f.Name)
 }
 
 var errMalformed = procedure.Errorf(procedure.Invalid, "form.malformed", "表单格式有误：含有无法识别的字段，或内容类型不符")
@@ -174,8 +183,8 @@ func (f Field) parseValue(raw json.RawMessage) (Value, error) {
 	case procedure.FieldNumber, procedure.FieldMoney:
 		var n int64
 		err = json.Unmarshal(raw, &n)
-		if v.Is = strconv.FormatInt(n, 10); f.formatNumber(n) != v.Is {
-			v.Text = f.formatNumber(n)
+		if v.Is = strconv.FormatInt(n, 10); f.FormatNumber(n) != v.Is {
+			v.Text = f.FormatNumber(n)
 		}
 	case procedure.FieldChoices:
 		return f.parseChoices(raw)
@@ -216,8 +225,8 @@ func (f Field) parseValue(raw json.RawMessage) (Value, error) {
 	return v, nil
 }
 
-func (r *formReader) addError(code string, f Field, format string, args ...any) {
-	r.findings = append(r.findings, procedure.Finding{
+func (r *FormReader) addError(code string, f Field, format string, args ...any) {
+	r.Findings = append(r.Findings, procedure.Finding{
 		Level:   procedure.Block,
 		Code:    code,
 		Field:   f.Name,
@@ -227,13 +236,13 @@ func (r *formReader) addError(code string, f Field, format string, args ...any) 
 
 // addValue validates v and appends it to r.values with its display text, even if it is invalid. If judged is false, it
 // drops v's findings.
-func (r *formReader) addValue(ctx context.Context, f Field, v Value, judged bool) (err error) {
-	before := len(r.findings)
+func (r *FormReader) addValue(ctx context.Context, f Field, v Value, judged bool) (err error) {
+	before := len(r.Findings)
 	switch f.Type {
 	case procedure.FieldText, procedure.FieldLong, procedure.FieldPhone:
 		r.checkText(f, v.Is)
 	case procedure.FieldNumber, procedure.FieldMoney:
-		r.checkNumber(f, v.Is)
+		r.CheckNumber(f, v.Is)
 	case procedure.FieldChoice:
 		if c := f.findChoice(v.Is); c != nil {
 			v.Group = c.Group
@@ -250,7 +259,7 @@ func (r *formReader) addValue(ctx context.Context, f Field, v Value, judged bool
 		r.checkAccount(f, v.Is)
 	case procedure.FieldRows:
 		err = r.checkRows(ctx, f, v)
-		if r.Definition.Stage(r.who.Stage).replacesHead(f) {
+		if r.Definition.Stage(r.who.Stage).ReplacesHead(f) {
 			r.checkHead(f, v)
 		} else {
 			r.checkListed(f, v)
@@ -261,17 +270,17 @@ func (r *formReader) addValue(ctx context.Context, f Field, v Value, judged bool
 		err = r.checkUnits(ctx, f, &v)
 	}
 
-	r.values = append(r.values, v)
+	r.Values = append(r.Values, v)
 	if !judged {
-		r.findings = r.findings[:before]
+		r.Findings = r.Findings[:before]
 	}
 	return err
 }
 
-func (r *formReader) checkText(f Field, text string) {
+func (r *FormReader) checkText(f Field, text string) {
 	switch {
-	case int64(utf8.RuneCountInString(text)) > f.limit():
-		r.addError("form.long", f, "「%s」最多 %d 字", f.Title, f.limit())
+	case int64(utf8.RuneCountInString(text)) > f.Limit():
+		r.addError("form.long", f, "「%s」最多 %d 字", f.Title, f.Limit())
 	case f.Type != procedure.FieldLong && strings.ContainsFunc(text, unicode.IsControl):
 		r.addError("form.one_line", f, "「%s」不得换行", f.Title)
 	case f.Type == procedure.FieldPhone && !isPhoneNumber(text):
@@ -294,25 +303,26 @@ func isPhoneNumber(text string) bool {
 	return len(digits) >= 7 && strings.Trim(digits, "0123456789*") == "" && strings.Trim(digits, "*") != ""
 }
 
-func (r *formReader) checkNumber(f Field, text string) {
+// CheckNumber adds a finding if a number is outside the bounds of its field.
+func (r *FormReader) CheckNumber(f Field, text string) {
 	n, _ := strconv.ParseInt(text, 10, 64) // parseValue formatted it
-	bound, none := strconv.ParseInt(r.values.Get(f.Within).Is, 10, 64)
+	bound, none := strconv.ParseInt(r.Values.Get(f.Within).Is, 10, 64)
 	switch {
 	case n < f.Least && f.Least > 0:
-		r.addError("form.range", f, "「%s」不得少于 %s", f.Title, f.formatNumber(f.Least))
-	case n < 0 || n > f.limit():
+		r.addError("form.range", f, "「%s」不得少于 %s", f.Title, f.FormatNumber(f.Least))
+	case n < 0 || n > f.Limit():
 		r.addError("form.range", f, "「%s」应在 %s 至 %s 之间",
-			f.Title, cmp.Or(textIf(f.Least > 0, f.formatNumber(f.Least)), "0"), f.formatNumber(f.limit()))
+			f.Title, cmp.Or(textIf(f.Least > 0, f.FormatNumber(f.Least)), "0"), f.FormatNumber(f.Limit()))
 	case none == nil && n > bound:
 		limit := r.Definition.Field(f.Within)
 		// The message omits the value of a private field, which this stage may not be allowed to read.
-		figure := textIf(len(limit.Only) == 0, "（"+limit.formatNumber(bound)+"）")
+		figure := textIf(len(limit.Only) == 0, "（"+limit.FormatNumber(bound)+"）")
 		r.addError("form.within", f, "「%s」不得多于「%s」%s", f.Title, limit.Title, figure)
 	}
 }
 
 // checkDate adds findings for a date that is malformed or outside its field's limits, and sets v's display text.
-func (r *formReader) checkDate(ctx context.Context, f Field, v *Value) error {
+func (r *FormReader) checkDate(ctx context.Context, f Field, v *Value) error {
 	day, err := calendar.ParseDate(v.Is)
 	if err != nil {
 		r.addError("form.date", f, "「%s」不是有效日期，格式如 2026-10-26", f.Title)
@@ -320,10 +330,10 @@ func (r *formReader) checkDate(ctx context.Context, f Field, v *Value) error {
 	}
 
 	v.Text = day.Long()
-	if v.Is < r.values.Get(f.Within).Is {
+	if v.Is < r.Values.Get(f.Within).Is {
 		limit := r.Definition.Field(f.Within)
 		// The message omits the value of a private field, which this stage may not be allowed to read.
-		shown := textIf(len(limit.Only) == 0, "（"+procedure.WithoutWeekdays(r.values.Get(f.Within).Text)+"）")
+		shown := textIf(len(limit.Only) == 0, "（"+procedure.WithoutWeekdays(r.Values.Get(f.Within).Text)+"）")
 		r.addError("form.within", f, "「%s」不得早于「%s」%s", f.Title, limit.Title, shown)
 	} else {
 		r.checkPastDate(f, day)
@@ -347,7 +357,7 @@ func (r *formReader) checkDate(ctx context.Context, f Field, v *Value) error {
 	least, err := cal.Deadline(from.Start(), rule, nil)
 	if err == nil && day.Before(least.Day) {
 		r.addError("form.ahead", f, "「%s」须提前 %s，最早为 %s", f.Title, f.Ahead.Length(), least.Day.Long())
-		r.findings[len(r.findings)-1].Earliest = least.Day.String()
+		r.Findings[len(r.Findings)-1].Earliest = least.Day.String()
 	}
 
 	return err
@@ -355,9 +365,9 @@ func (r *formReader) checkDate(ctx context.Context, f Field, v *Value) error {
 
 // checkUnits adds findings for units that are unknown, repeated, too many or outside the filer's area, and sets
 // their names in v.
-func (r *formReader) checkUnits(ctx context.Context, f Field, v *Value) error {
-	if f.Type == procedure.FieldUnits && int64(len(v.Holders)) > f.limit() {
-		r.addError("form.range", f, "「%s」最多 %d 个", f.Title, f.limit())
+func (r *FormReader) checkUnits(ctx context.Context, f Field, v *Value) error {
+	if f.Type == procedure.FieldUnits && int64(len(v.Holders)) > f.Limit() {
+		r.addError("form.range", f, "「%s」最多 %d 个", f.Title, f.Limit())
 		return nil
 	}
 
@@ -397,7 +407,7 @@ func (r *formReader) checkUnits(ctx context.Context, f Field, v *Value) error {
 
 // checkWithinStreet adds a finding unless the units concerned lie in the street that files the case, or whose
 // own procedure it is.
-func (r *formReader) checkWithinStreet(ctx context.Context, f Field, codes []string) error {
+func (r *FormReader) checkWithinStreet(ctx context.Context, f Field, codes []string) error {
 	streets := []string{r.Definition.StreetCode()}
 	if r.who.Case == "" && r.who.Actor.Role.Level() == procedure.Street {
 		streets[0] = r.who.Actor.Unit
@@ -429,7 +439,7 @@ func (r *formReader) checkWithinStreet(ctx context.Context, f Field, codes []str
 
 // ownCommunity returns the filer's community if the form must name it as the one concerned, or "" if the
 // filer may choose.
-func (r *formReader) ownCommunity() string {
+func (r *FormReader) ownCommunity() string {
 	f := r.Definition.Field(r.Definition.Concerned)
 	if f == nil || f.Type != procedure.FieldUnit || f.Level != procedure.Community || r.who.Case != "" ||
 		r.who.Actor.Role.Level() != f.Level {
@@ -439,8 +449,8 @@ func (r *formReader) ownCommunity() string {
 }
 
 // Check validates a form, and returns the findings with the computed and the suggested values.
-func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (hook.Check, error) {
-	r, err := i.readForm(ctx, raw, who, now)
+func (i FormIntake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (hook.Check, error) {
+	r, err := i.ReadForm(ctx, raw, who, now)
 	if err != nil {
 		return hook.Check{}, err
 	}
@@ -450,26 +460,26 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 		return hook.Check{}, err
 	}
 	proposed, err := r.proposeValues(ctx)
-	maps.Copy(r.derived, r.obsoleteFields())
+	maps.Copy(r.Derived, r.obsoleteFields())
 
 	return hook.Check{
-		Findings: slices.Compact(r.findings),
+		Findings: slices.Compact(r.Findings),
 		Proposed: proposed,
-		Derived:  r.derived,
+		Derived:  r.Derived,
 		Persons:  persons,
 	}, err
 }
 
 // proposeValues returns suggested values by field, so that users need not enter them again: the filer's own community,
 // and the values of the register rows that the form names. It adds a finding for each such row.
-func (r *formReader) proposeValues(ctx context.Context) (map[string]any, error) {
+func (r *FormReader) proposeValues(ctx context.Context) (map[string]any, error) {
 	proposed := map[string]any{}
 	if own := r.ownCommunity(); own != "" {
 		proposed[r.Definition.Concerned] = own
 	}
 
-	for _, e := range r.Definition.registerEntries() {
-		name := r.values.Get(e.Fields[0]).Is
+	for _, e := range r.Definition.RegisterEntries() {
+		name := r.Values.Get(e.Fields[0]).Is
 		if name == "" || !r.Definition.mergesByName(e) || r.who.Actor.Role == procedure.Resident {
 			continue
 		}
@@ -487,7 +497,7 @@ func (r *formReader) proposeValues(ctx context.Context) (map[string]any, error) 
 			}
 			if v, err := f.parseValue(row.Values[f.Title]); err == nil && v.Is != "" {
 				proposed[field] = row.Values[f.Title]
-				r.findings = append(r.findings, procedure.Finding{
+				r.Findings = append(r.Findings, procedure.Finding{
 					Level: procedure.Fine,
 					Code:  "form.known",
 					Field: e.Fields[0],
@@ -520,10 +530,10 @@ const maxTitle = 80
 
 // File converts a form to a filing and returns it with the case's title. It stores nothing and ignores findings:
 // call Check first.
-func (i intake) File(
+func (i FormIntake) File(
 	ctx context.Context, raw []byte, who procedure.Filer, now time.Time,
 ) (procedure.Filing, string, error) {
-	r, err := i.readForm(ctx, raw, who, now)
+	r, err := i.ReadForm(ctx, raw, who, now)
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
@@ -532,7 +542,7 @@ func (i intake) File(
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
-	facts := i.Definition.Facts(r.values, procedure.Holder{Unit: who.Actor.Unit, UnitName: host[0]})
+	facts := i.Definition.Facts(r.Values, procedure.Holder{Unit: who.Actor.Unit, UnitName: host[0]})
 	p := i.Procedure
 
 	f := procedure.Filing{
@@ -561,7 +571,7 @@ func (i intake) File(
 // Suppose implements hook.Intake.Suppose for a forecast. It never supplies assumed facts; it only sets Unknown if
 // the stage s.Stage fills in a field that some line reads, so that the forecast cannot go on past that stage.
 func (d *Definition) Suppose(s schedule.Supposing) (schedule.Supposed, error) {
-	used := d.usedNames()
+	used := d.UsedNames()
 	return schedule.Supposed{
 		Unknown: slices.ContainsFunc(d.Form, func(f Field) bool {
 			return f.At == s.Stage && slices.Contains(used, f.Name)
@@ -591,7 +601,7 @@ func (d *Definition) Facts(form Values, host procedure.Holder) Facts {
 		}
 	}
 
-	used := d.usedNames()
+	used := d.UsedNames()
 	facts.Values = slices.DeleteFunc(slices.Clone(form), func(v Value) bool { return !slices.Contains(used, v.Name) })
 	facts.Values = append(facts.Values, d.emptyFieldTexts(form)...)
 	if filer := facts.Values.Get(CaseFiler); len(filer.Holders) > 0 {

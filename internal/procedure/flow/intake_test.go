@@ -1,12 +1,10 @@
 package flow
 
 import (
-	"context"
 	"encoding/json"
 	"maps"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -15,43 +13,8 @@ import (
 	"gongzhi/internal/procedure/hook"
 )
 
-type district struct{}
-
-func (district) Calendar(context.Context, string) (*calendar.Calendar, error) {
-	return calendar.Official(), nil
-}
-
-func (district) UnitsAt(context.Context, string, procedure.Level) ([]string, error) {
-	return []string{"0101", "0102"}, nil
-}
-
-func (district) CommunitiesOf(_ context.Context, street string) ([]string, error) {
-	return map[string][]string{"XW-01": {"0101", "0102"}}[street], nil
-}
-
-func (district) UnitNames(_ context.Context, codes ...string) (names []string, _ error) {
-	for _, code := range codes {
-		names = append(names, "社区"+code)
-	}
-	return names, nil
-}
-
-func (district) Registered(
-	_ context.Context, _ string, _ procedure.Actor, register, name string,
-) (*procedure.KnownRow, error) {
-	if register != "场地" || name != "礼堂" {
-		return nil, nil
-	}
-	return &procedure.KnownRow{
-		Case:   "XW-CD-2026-001",
-		Values: map[string]json.RawMessage{"电话": []byte(`"62345678"`), "预算": []byte(`"很多"`)},
-	}, nil
-}
-
-var friday = time.Date(2026, 11, 20, 19, 40, 0, 0, calendar.Zone)
-
 func lending(t *testing.T) hook.Intake {
-	d := meeting()
+	d := Meeting()
 	d.Title, d.Concerned = "{matter}：{places}", "places"
 	d.Form = append(d.Form,
 		Field{Name: "phone", Title: "电话", Type: procedure.FieldPhone, Optional: true},
@@ -62,7 +25,7 @@ func lending(t *testing.T) hook.Intake {
 		Field{Name: "rain", Title: "雨天安排", Type: procedure.FieldText, When: []Test{{Of: "kind", Is: []string{"室外"}}}},
 		Field{Name: "places", Title: "社区", Type: procedure.FieldUnits, Level: procedure.Community})
 
-	d.insert("done", Line{
+	Insert(d, "done", Line{
 		Name:  "row",
 		Enter: &Entry{Register: "场地", Fields: []string{"matter", "phone", "cost"}, Key: procedure.KeyName},
 	})
@@ -70,7 +33,7 @@ func lending(t *testing.T) hook.Intake {
 
 	p, err := Publish(d.Text(), "XW", "xw-own", 3)
 	require.NoError(t, err)
-	return p.Intake(district{})
+	return p.Intake(SampleDistrict{})
 }
 
 func filled(changes map[string]any) []byte {
@@ -123,7 +86,7 @@ func TestFormsAreJudged(t *testing.T) {
 		{"review", "form.required came", with{"all": 60}},
 		{"review", "form.within came", with{"all": 60, "came": 61}},
 	} {
-		check, err := intake.Check(t.Context(), filled(c.form), procedure.Filer{Stage: c.stage}, friday)
+		check, err := intake.Check(t.Context(), filled(c.form), procedure.Filer{Stage: c.stage}, Friday)
 		require.NoError(t, err)
 		var found []string
 		for _, f := range check.Findings {
@@ -140,7 +103,7 @@ func TestFormsAreJudged(t *testing.T) {
 		{"matter": 1},
 		{"places": "0101"},
 	} {
-		_, err := intake.Check(t.Context(), filled(form), procedure.Filer{}, friday)
+		_, err := intake.Check(t.Context(), filled(form), procedure.Filer{}, Friday)
 		require.Equal(t, errMalformed.Code, procedure.AsError(err).Code, "%v", form)
 		for name := range form {
 			require.ErrorContains(t, err, name)
@@ -150,7 +113,7 @@ func TestFormsAreJudged(t *testing.T) {
 
 func TestARegisterFillsTheForm(t *testing.T) {
 	t.Parallel()
-	check, err := lending(t).Check(t.Context(), filled(map[string]any{"matter": "礼堂"}), procedure.Filer{}, friday)
+	check, err := lending(t).Check(t.Context(), filled(map[string]any{"matter": "礼堂"}), procedure.Filer{}, Friday)
 	require.NoError(t, err)
 	require.Equal(t, map[string]any{"phone": json.RawMessage(`"62345678"`)}, check.Proposed,
 		"a column of another type is left out")
@@ -164,7 +127,7 @@ func TestTheEngineGetsWhatTheOrderNames(t *testing.T) {
 		"matter": "{cost}",
 		"all":    60,
 		"came":   31,
-	}), who, friday)
+	}), who, Friday)
 	require.NoError(t, err)
 	require.Equal(t, "{cost}：社区0102", title, "what people type stays text")
 	require.Equal(t, 3, f.Version)
@@ -178,7 +141,7 @@ func TestAStreetFilesForItsOwnCommunities(t *testing.T) {
 	findings := func(street, number string) []procedure.Finding {
 		who := procedure.Filer{Actor: procedure.Actor{Unit: street, Role: procedure.StreetOffice}, Case: number}
 		check, err := lending(t).Check(t.Context(), filled(map[string]any{"places": []string{"0101", "0102"}}),
-			who, friday)
+			who, Friday)
 		require.NoError(t, err)
 		return check.Findings
 	}

@@ -34,8 +34,9 @@ const (
 	CaseTitle  = procedure.LetterCaseTitle
 )
 
+// The Chinese names of the variables that a document may quote.
 var (
-	caseWords = map[string]string{
+	CaseWords = map[string]string{
 		CaseNumber:   "办件编号",
 		CaseTitle:    "办件标题",
 		CaseToday:    "出具日期",
@@ -49,64 +50,59 @@ var (
 	}
 	partWords = map[string]string{procedure.PartOpinion: "的意见", procedure.PartUnit: "的办理单位"}
 
-	letterWords = map[Meaning]string{MeansConsent: "批准", MeansRefusal: "不予批准", MeansDone: "不作决定"}
+	LetterWords = map[Meaning]string{MeansConsent: "批准", MeansRefusal: "不予批准", MeansDone: "不作决定"}
 )
 
-// variables returns the names of the {placeholders} in the document's addressee, text and signature;
+// Variables returns the names of the {placeholders} in the document's addressee, text and signature;
 // nil for a nil Issue.
-func (i *Issue) variables() []string {
+func (i *Issue) Variables() []string {
 	if i == nil {
 		return nil
 	}
-	return slices.Concat(variablesIn(i.To), variablesIn(i.Text), variablesIn(i.Signed))
+	return slices.Concat(VariablesIn(i.To), VariablesIn(i.Text), VariablesIn(i.Signed))
 }
 
-// splitAnswerVariable splits a variable such as review.opinion into stage and part. Both are empty for
+// SplitAnswerVariable splits a variable such as review.opinion into stage and part. Both are empty for
 // any other variable.
-func (d *Definition) splitAnswerVariable(name string) (stage, part string) {
+func (d *Definition) SplitAnswerVariable(name string) (stage, part string) {
 	if stage, part, _ = strings.Cut(name, "."); d.Stage(stage) == nil || partWords[part] == "" {
 		return "", ""
 	}
 	return stage, part
 }
 
-// quotedStages returns the stages whose opinion or unit a line's document quotes.
-func (d *Definition) quotedStages(l Line) (stages []string) {
-	for _, name := range l.Issue.variables() {
-		if stage, _ := d.splitAnswerVariable(name); stage != "" {
+// QuotedStages returns the stages whose opinion or unit a line's document quotes.
+func (d *Definition) QuotedStages(l Line) (stages []string) {
+	for _, name := range l.Issue.Variables() {
+		if stage, _ := d.SplitAnswerVariable(name); stage != "" {
 			stages = append(stages, stage)
 		}
 	}
 	return stages
 }
 
-// describeDottedName returns the Chinese name of a document's variable such as case.number or review.opinion, or ""
+// DescribeDottedName returns the Chinese name of a document's variable such as case.number or review.opinion, or ""
 // for any other name.
-func (d *Definition) describeDottedName(name string) string {
-	if stage, part := d.splitAnswerVariable(name); stage != "" {
+func (d *Definition) DescribeDottedName(name string) string {
+	if stage, part := d.SplitAnswerVariable(name); stage != "" {
 		return d.Stage(stage).Title + partWords[part]
 	}
-	return caseWords[name]
+	return CaseWords[name]
 }
 
-func (d *Definition) isPrivate(name string) bool {
+// IsPrivate reports whether the named field is shown only at certain stages.
+func (d *Definition) IsPrivate(name string) bool {
 	f := d.Field(name)
 	return f != nil && len(f.Only) > 0
 }
 
-// documentInputs returns the names of the fields and stages that the workflow must know to issue a line's document. It
+// DocumentInputs returns the names of the fields and stages that the workflow must know to issue a line's document. It
 // omits private fields and the variables of the title.
-func (d *Definition) documentInputs(l Line) []string {
-	names := slices.DeleteFunc(l.Issue.variables(), func(name string) bool {
-		return d.describeDottedName(name) != "" || d.isPrivate(name)
+func (d *Definition) DocumentInputs(l Line) []string {
+	names := slices.DeleteFunc(l.Issue.Variables(), func(name string) bool {
+		return d.DescribeDottedName(name) != "" || d.IsPrivate(name)
 	})
-	return append(names, d.quotedStages(l)...)
-}
-
-// documentRequirements is documentInputs plus the private fields, which must have values too.
-func (d *Definition) documentRequirements(l Line) []string {
-	return append(d.documentInputs(l),
-		slices.DeleteFunc(l.Issue.variables(), func(name string) bool { return !d.isPrivate(name) })...)
+	return append(names, d.QuotedStages(l)...)
 }
 
 // Letter returns the document of the `issue` line l as the event log stores it. values must include case.number and the
@@ -125,10 +121,10 @@ func (d *Definition) Letter(l Line, values Values) procedure.IssuedLetter {
 		Encloses:  i.Encloses,
 	}
 
-	for _, name := range i.variables() {
+	for _, name := range i.Variables() {
 		text := values.Fill("{" + name + "}")
-		switch stage, _ := d.splitAnswerVariable(name); {
-		case d.isPrivate(name):
+		switch stage, _ := d.SplitAnswerVariable(name); {
+		case d.IsPrivate(name):
 			text = d.describeText("{" + name + "}")
 			if !slices.Contains(letter.Private, name) {
 				letter.Private = append(letter.Private, name)
@@ -138,7 +134,7 @@ func (d *Definition) Letter(l Line, values Values) procedure.IssuedLetter {
 		case stage != "" || name == CaseFiled || name == CaseTitle:
 			text = d.describeText("{" + name + "}")
 		case text == "" && d.Field(name) != nil:
-			text = d.Field(name).emptyText()
+			text = d.Field(name).EmptyText()
 		}
 		letter.Values[name] = text
 	}
@@ -146,9 +142,9 @@ func (d *Definition) Letter(l Line, values Values) procedure.IssuedLetter {
 	return letter
 }
 
-// skipDocuments advances the index at past unconditional `issue` lines and returns it. It never goes beyond the
+// SkipDocuments advances the index at past unconditional `issue` lines and returns it. It never goes beyond the
 // last line of list.
-func skipDocuments(list []Line, at int) int {
+func SkipDocuments(list []Line, at int) int {
 	for at >= 0 && at+1 < len(list) && list[at].Issue != nil && len(list[at].When) == 0 {
 		at++
 	}
@@ -159,8 +155,8 @@ func skipDocuments(list []Line, at int) int {
 // a refusal, or nil.
 func refusalAfterDocuments(from *Line, lists ...[]Line) *End {
 	for _, list := range lists {
-		if at := lineIndex(list, from.Name); at >= 0 && isRefusal(list, at) {
-			return list[skipDocuments(list, at)].End
+		if at := LineIndex(list, from.Name); at >= 0 && IsRefusal(list, at) {
+			return list[SkipDocuments(list, at)].End
 		}
 	}
 	return nil
@@ -171,69 +167,10 @@ func (d *Definition) describeIssuing(l *Line) string {
 	if l.Issue == nil {
 		return ""
 	}
-	quotes := slices.ContainsFunc(l.Issue.variables(), func(name string) bool {
+	quotes := slices.ContainsFunc(l.Issue.Variables(), func(name string) bool {
 		return name == CaseReason || strings.HasSuffix(name, "."+procedure.PartOpinion)
 	})
 	return "出具《" + d.describeText(l.Issue.Title) + "》" + textIf(quotes, "，意见将载入文书")
-}
-
-// checkIssue checks the texts of the document that line l issues, and that it may quote each field and
-// answer that it uses.
-func (c *checker) checkIssue(l Line, in listContext) {
-	i := l.Issue
-	c.requireText(i.Title, "文书标题", 60)
-	c.checkLength(i.To, "主送对象", 100)
-	c.requireText(i.Text, "文书正文", 4000)
-	c.requireText(i.Signed, "落款", 100)
-	if i.Means != "" && letterWords[i.Means] == "" {
-		c.addFlaw("issue.means", "请选择文书的含义：批准、不予批准或不作决定")
-	}
-
-	for _, name := range i.variables() {
-		if c.d.describeDottedName(name) == "" {
-			c.checkVariable(name, in)
-		}
-		switch f := c.d.Field(name); {
-		case f == nil:
-		case f.ForStaff() && i.Applicant:
-			c.addFlaw("computed.private", "%s不得向居民显示，不可写入送达居民的文书", c.d.displayName(name))
-		case len(f.Only) > 0 && c.d.isPerSet(*f):
-			c.addFlaw("form.private", "「%s」为保密字段，且是%s，不得写入文书", f.Title, c.d.describeSets(f.At))
-		case f.Type == procedure.FieldRows && c.d.isPerSet(*f):
-			c.addFlaw("side.sets", "表格「%s」是%s，无法写入文书", f.Title, c.d.describeSets(f.At))
-		case len(f.Only) > 0 && c.d.areParallel(l.Name, f.At):
-			c.addFlaw("side.shared", "本步骤与%s同时办理，无法引用对方填写的「%s」", c.d.displayName(f.At), f.Title)
-		}
-	}
-
-	c.checkEnclosures(*i)
-	for _, stage := range c.d.quotedStages(l) {
-		if c.d.eachAround(stage) != nil {
-			c.addFlaw("text.unknown", "%s由各单位分别办理，文书无法引用其意见和办理单位", c.d.displayName(stage))
-		}
-	}
-}
-
-// checkQuotedAnswers checks that the answers which a document quotes have the parts that it quotes.
-func (e *explorer) checkQuotedAnswers(l Line, values Values) {
-	for _, name := range l.Issue.variables() {
-		stage, part := e.d.splitAnswerVariable(name)
-		answer := procedure.Answer(values.Get(stage).Is)
-		kit, _ := e.compiled.Stage(stage)
-		o := findFirst(kit.Options, func(o procedure.Option) bool { return o.Answer == answer })
-		switch {
-		case stage == "":
-		case answer == procedure.Silent:
-			e.addFlaw("text.unknown", "到达本步骤时，%s可能到期未答复，「%s」将无内容",
-				e.d.displayName(stage), e.d.describeDottedName(name))
-		case slices.ContainsFunc(e.flaws, func(f Flaw) bool { return f.Code == "text.reason" && f.Line == l.Name }):
-			// The flaw "text.reason" is already reported for this line, and gives better advice.
-		case part == procedure.PartOpinion && o != nil && !o.Opinion:
-			e.addFlaw("text.unknown",
-				"文书引用了%s的意见，但答复「%s」未要求填写意见。如需载明不予批准的理由，请改用「%s」；否则请将该答复设为须填写意见",
-				e.d.displayName(stage), o.Label, caseWords[CaseReason])
-		}
-	}
 }
 
 // mustReissue reports whether a direct return (直达本环节) would skip a document that may have changed in a way the
@@ -241,9 +178,9 @@ func (e *explorer) checkQuotedAnswers(l Line, values Values) {
 // stage has submitted the form (filled).
 func (d *Definition) mustReissue(list []Line, skipped []Visit, answered int, filled bool) bool {
 	return slices.ContainsFunc(skipped, func(v Visit) bool {
-		return slices.ContainsFunc(flattenLines(list[v.At:v.At+1]), func(l *Line) bool {
-			return slices.Contains(d.quotedStages(*l), list[answered].Name) ||
-				(filled && slices.ContainsFunc(l.Issue.variables(), d.isPrivate))
+		return slices.ContainsFunc(FlattenLines(list[v.At:v.At+1]), func(l *Line) bool {
+			return slices.Contains(d.QuotedStages(*l), list[answered].Name) ||
+				(filled && slices.ContainsFunc(l.Issue.Variables(), d.IsPrivate))
 		})
 	})
 }

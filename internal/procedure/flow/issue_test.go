@@ -91,10 +91,10 @@ func TestARefusalThroughADocumentIsStillARefusal(t *testing.T) {
 
 func TestWhoeverHasChosenAnEndSignsItsLetter(t *testing.T) {
 	t.Parallel()
-	d, work := newApplication(), newWork("work")
+	d, work := NewApplication(), NewWork("work")
 	work.Ask.Answers[0].Then = "done"
 	work.Ask.Answers = append(work.Ask.Answers, Answer{Answer: "failed", Label: "终止", Means: MeansDone, Then: "ended"})
-	d.insert("done", work)
+	Insert(d, "done", work)
 	d.Line("done").End.Letter = &ClosingLetter{}
 	d.Order = append(d.Order, Line{
 		Name: "ended",
@@ -123,5 +123,5 @@ func TestAClosingLetterAddressesAMemberOfStaffByName(t *testing.T) {
 		return d.Letter(*d.Line("done" + letterSuffix), facts.Values).Salutation()
 	}
 	require.Equal(t, "丁一：", salute(Template("simple")))
-	require.Equal(t, "申请人：", salute(newApplication()))
+	require.Equal(t, "申请人：", salute(NewApplication()))
 }

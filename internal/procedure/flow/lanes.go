@@ -14,29 +14,30 @@ import (
 // `every` belongs to its lane. Like an answer, it is empty whenever the list begins, and known from that stage on.
 // After an `each` or an `every`, its name means the total over all lanes.
 
-// enclosingList is one list around a line: the list with the index lane within line.
-type enclosingList struct {
+// EnclosingList is one list around a line: the list with the index lane within line.
+type EnclosingList struct {
 	line *Line
 	lane int
 }
 
 // findEnclosingLists returns the nested lists that contain the line called name, the outermost first, and whether
 // list has that line.
-func findEnclosingLists(list []Line, name string) (frames []enclosingList, found bool) {
+func findEnclosingLists(list []Line, name string) (frames []EnclosingList, found bool) {
 	for i := range list {
 		if list[i].Name == name {
 			return nil, true
 		}
 		for n, inner := range list[i].Lists() {
 			if frames, found = findEnclosingLists(inner, name); found {
-				return append([]enclosingList{{&list[i], n}}, frames...), true
+				return append([]EnclosingList{{&list[i], n}}, frames...), true
 			}
 		}
 	}
 	return nil, false
 }
 
-func (d *Definition) enclosingLists(line string) []enclosingList {
+// EnclosingLists returns the nested lists around a line, from the outermost.
+func (d *Definition) EnclosingLists(line string) []EnclosingList {
 	if line == "" {
 		return nil
 	}
@@ -44,38 +45,38 @@ func (d *Definition) enclosingLists(line string) []enclosingList {
 	return frames
 }
 
-// eachAround returns the `each` line that contains the line called name, or nil.
-func (d *Definition) eachAround(name string) *Line {
-	isEach := func(o enclosingList) bool { return o.line.Each != nil }
-	return cmp.Or(findFirst(d.enclosingLists(name), isEach), &enclosingList{}).line
+// EachAround returns the `each` line that contains the line called name, or nil.
+func (d *Definition) EachAround(name string) *Line {
+	isEach := func(o EnclosingList) bool { return o.line.Each != nil }
+	return cmp.Or(findFirst(d.EnclosingLists(name), isEach), &EnclosingList{}).line
 }
 
-// areParallel reports whether the lines named a and b lie in different lanes of the same `side` line.
-func (d *Definition) areParallel(a, b string) bool {
-	ours := d.enclosingLists(a)
-	return len(ours) > 0 && slices.ContainsFunc(d.enclosingLists(b), func(f enclosingList) bool {
-		return slices.ContainsFunc(ours, func(o enclosingList) bool { return o.line == f.line && o.lane != f.lane })
+// AreParallel reports whether the lines named a and b lie in different lanes of the same `side` line.
+func (d *Definition) AreParallel(a, b string) bool {
+	ours := d.EnclosingLists(a)
+	return len(ours) > 0 && slices.ContainsFunc(d.EnclosingLists(b), func(f EnclosingList) bool {
+		return slices.ContainsFunc(ours, func(o EnclosingList) bool { return o.line == f.line && o.lane != f.lane })
 	})
 }
 
-// hasSets reports whether l is an `each` line with fields or a separate `every` line, which store their fields
+// HasSets reports whether l is an `each` line with fields or a separate `every` line, which store their fields
 // per unit or period.
-func (d *Definition) hasSets(l Line) bool {
+func (d *Definition) HasSets(l Line) bool {
 	return (l.Every != nil && l.Every.Separate) || (l.Each != nil && len(d.fieldsIn(l)) > 0)
 }
 
 // fieldsIn returns the fields that the stages within a line ask for.
 func (d *Definition) fieldsIn(l Line) []Field {
 	return slicex.Filter(d.Form, func(f Field) bool {
-		return slices.ContainsFunc(d.enclosingLists(f.At), func(o enclosingList) bool { return o.line.Name == l.Name })
+		return slices.ContainsFunc(d.EnclosingLists(f.At), func(o EnclosingList) bool { return o.line.Name == l.Name })
 	})
 }
 
 // Scope returns the enclosing `each` and `every` lines that give a line one set of fields for each unit or period.
 func (d *Definition) Scope(line string) (s procedure.Scope) {
-	for _, f := range d.enclosingLists(line) {
+	for _, f := range d.EnclosingLists(line) {
 		switch {
-		case !d.hasSets(*f.line):
+		case !d.HasSets(*f.line):
 		case f.line.Each != nil:
 			s.Units = f.line.Name
 		default:
@@ -92,46 +93,47 @@ func (d *Definition) SetAt(line string, values Values) procedure.Set {
 	return s.SharedSet(s, procedure.Set{Unit: values.Get(Unit).Is, Period: values.Get(Round).Is})
 }
 
-// inLane reports whether a stage lies within a `side`, an `each` or a separate `every`. Its fields then belong to its
+// InLane reports whether a stage lies within a `side`, an `each` or a separate `every`. Its fields then belong to its
 // lane, and the workflow takes their values from its answer.
-func (d *Definition) inLane(stage string) bool {
-	return slices.ContainsFunc(d.enclosingLists(stage), func(f enclosingList) bool {
+func (d *Definition) InLane(stage string) bool {
+	return slices.ContainsFunc(d.EnclosingLists(stage), func(f EnclosingList) bool {
 		return f.line.Every == nil || f.line.Every.Separate
 	})
 }
 
-// isPerSet reports whether a field has one value for each unit or period.
-func (d *Definition) isPerSet(f Field) bool { return d.Scope(f.At) != procedure.Scope{} }
+// IsPerSet reports whether a field has one value for each unit or period.
+func (d *Definition) IsPerSet(f Field) bool { return d.Scope(f.At) != procedure.Scope{} }
 
-// isTotal reports whether a line lies outside the repetition in which f is filled in, so that f's name
+// IsTotal reports whether a line lies outside the repetition in which f is filled in, so that f's name
 // means its total there.
-func (d *Definition) isTotal(f Field, line string) bool {
+func (d *Definition) IsTotal(f Field, line string) bool {
 	return !d.Scope(line).IsWithin(d.Scope(f.At))
 }
 
-func (f Field) isNumeric() bool {
+// IsNumeric reports whether f holds a number or an amount of money.
+func (f Field) IsNumeric() bool {
 	return f.Type == procedure.FieldNumber || f.Type == procedure.FieldMoney
 }
 
-// compileLane returns how a stage lies in parallel or repeated lists: its scope, whether it fills in fields of its own
+// CompileLane returns how a stage lies in parallel or repeated lists: its scope, whether it fills in fields of its own
 // lane, and if so the stages parallel to it.
-func (d *Definition) compileLane(stage string) procedure.Lane {
-	lane := procedure.Lane{Scope: d.Scope(stage), Own: d.inLane(stage) && len(d.fieldsAskedAt(stage)) > 0}
+func (d *Definition) CompileLane(stage string) procedure.Lane {
+	lane := procedure.Lane{Scope: d.Scope(stage), Own: d.InLane(stage) && len(d.FieldsAskedAt(stage)) > 0}
 	if !lane.Own {
 		return lane
 	}
 	lane.Beside = slicex.FilterMap(d.Lines(), func(l *Line) (string, bool) {
-		return l.Name, l.Ask != nil && d.areParallel(stage, l.Name)
+		return l.Name, l.Ask != nil && d.AreParallel(stage, l.Name)
 	})
 	return lane
 }
 
-func (f Field) emptyValue() Value { return Value{Name: f.Name, Text: f.emptyText()} }
+func (f Field) emptyValue() Value { return Value{Name: f.Name, Text: f.EmptyText()} }
 
 // emptyLaneValues returns empty values for the lanes' fields that the predicate selects.
 func (d *Definition) emptyLaneValues(is func(Field) bool) (empty Values) {
 	for _, f := range d.Form {
-		if d.inLane(f.At) && is(f) {
+		if d.InLane(f.At) && is(f) {
 			empty = append(empty, f.emptyValue())
 		}
 	}
@@ -147,11 +149,11 @@ func (d *Definition) EmptyLaneValues() Values {
 // InitialLaneValues returns empty values for the lane fields within and after l, to reset them as l begins; nil if l
 // has no lane fields.
 func (d *Definition) InitialLaneValues(l Line) Values {
-	if len(l.Lists()) == 0 || !slices.ContainsFunc(d.fieldsIn(l), func(f Field) bool { return d.inLane(f.At) }) ||
+	if len(l.Lists()) == 0 || !slices.ContainsFunc(d.fieldsIn(l), func(f Field) bool { return d.InLane(f.At) }) ||
 		(l.Every != nil && !l.Every.Separate) {
 		return nil
 	}
-	return d.emptyLaneValues(func(f Field) bool { return d.isLater(f.At, l.Name) })
+	return d.emptyLaneValues(func(f Field) bool { return d.IsLater(f.At, l.Name) })
 }
 
 // Own returns the values of the fields that a stage in a lane fills in, taken from the form that came with its answer.
@@ -169,7 +171,7 @@ func (d *Definition) Own(stage string, form Values) Values {
 // dropLaterValues returns known with the lane fields of the stages after stage emptied, for when stage
 // submits its form again.
 func (d *Definition) dropLaterValues(known Values, stage string) Values {
-	empty := d.emptyLaneValues(func(f Field) bool { return known.Get(f.Name).Is != "" && d.isLater(f.At, stage) })
+	empty := d.emptyLaneValues(func(f Field) bool { return known.Get(f.Name).Is != "" && d.IsLater(f.At, stage) })
 	if empty != nil {
 		return known.With(empty...)
 	}
@@ -201,11 +203,11 @@ func (s *Sets) Take(d *Definition, stage string, set procedure.Set, facts Facts)
 		}) {
 			return true
 		}
-		return (c.Stage == stage || d.isLater(c.Stage, stage)) && scope.SharedSet(d.Scope(c.Stage), set).Covers(c.Set)
+		return (c.Stage == stage || d.IsLater(c.Stage, stage)) && scope.SharedSet(d.Scope(c.Stage), set).Covers(c.Set)
 	})
 
 	for _, f := range d.Form {
-		if n := facts.Values.Get(f.Name).number(); f.At == stage && f.isNumeric() && d.isPerSet(f) && n != missing {
+		if n := facts.Values.Get(f.Name).Number(); f.At == stage && f.IsNumeric() && d.IsPerSet(f) && n != NoNumber {
 			s.Cells = append(s.Cells, Cell{Field: f.Name, Stage: f.At, Set: set, N: n})
 		}
 	}
@@ -216,31 +218,31 @@ func (s *Sets) Take(d *Definition, stage string, set procedure.Set, facts Facts)
 // Totals returns the sum of each numeric, non-private field over the units or periods of the finished repeating line l;
 // a total in s.Assumed replaces the sum. set is the unit and period for which l itself was carried out.
 func (s *Sets) Totals(d *Definition, l Line, set procedure.Set) (totals Values) {
-	for _, f := range d.totalledFields(l) {
+	for _, f := range d.TotalledFields(l) {
 		var sum int64
 		for _, c := range s.Cells {
 			if c.Field == f.Name && set.Covers(c.Set) {
 				sum += c.N
 			}
 		}
-		if n := s.Assumed.Get(totalName(l, f)).number(); n != missing {
+		if n := s.Assumed.Get(TotalName(l, f)).Number(); n != NoNumber {
 			sum = n
 		}
-		totals = append(totals, f.valueOfNumber(sum))
+		totals = append(totals, f.ValueOfNumber(sum))
 	}
 	return totals
 }
 
-// totalledFields returns the fields that have a total after a line.
-func (d *Definition) totalledFields(l Line) []Field {
-	if !d.hasSets(l) {
+// TotalledFields returns the fields that have a total after a line.
+func (d *Definition) TotalledFields(l Line) []Field {
+	if !d.HasSets(l) {
 		return nil
 	}
-	return slices.DeleteFunc(d.fieldsIn(l), func(f Field) bool { return !f.isNumeric() || len(f.Only) > 0 })
+	return slices.DeleteFunc(d.fieldsIn(l), func(f Field) bool { return !f.IsNumeric() || len(f.Only) > 0 })
 }
 
-// totalName returns the key of a field's total after a line, in Sets.Assumed and Step.Totals.
-func totalName(l Line, f Field) string { return l.Name + " " + f.Name }
+// TotalName returns the key of a field's total after a line, in Sets.Assumed and Step.Totals.
+func TotalName(l Line, f Field) string { return l.Name + " " + f.Name }
 
 // unitsField returns the field that lists the units for which a line has sets, or "".
 func (d *Definition) unitsField(line string) string {
@@ -257,9 +259,9 @@ func (d *Definition) RowAt(l Line, values Values) procedure.Registered {
 	row.Set = d.SetAt(l.Name, values)
 	row.Columns = append(row.Columns, d.peopleColumns(l, values)...)
 	for _, name := range append(slices.Clip(l.Enter.Fields), l.Enter.KeyField) {
-		if f := d.Field(name); f != nil && d.isPerSet(*f) {
+		if f := d.Field(name); f != nil && d.IsPerSet(*f) {
 			rows := procedure.Rows{Table: f.tableName(), Set: scope.SharedSet(d.Scope(f.At), row.Set)}
-			row.Sources = append(row.Sources, procedure.Source{Field: name, Rows: rows, Total: d.isTotal(*f, l.Name)})
+			row.Sources = append(row.Sources, procedure.Source{Field: name, Rows: rows, Total: d.IsTotal(*f, l.Name)})
 		}
 	}
 
@@ -283,7 +285,7 @@ func (d *Definition) peopleColumns(l Line, values Values) (columns []procedure.C
 		columns = append(columns, procedure.Column{Title: "发起人", Field: CaseFiler, Type: procedure.FieldText})
 	}
 	if l.Enter.Approver {
-		stages := strings.Join(d.lastApprovers(l, values), "+")
+		stages := strings.Join(d.LastApprovers(l, values), "+")
 		columns = append(columns, procedure.Column{
 			Title: "审批人",
 			Field: stages + ".approver",
@@ -326,7 +328,7 @@ func (f Field) tableName() string {
 // is described as a field with columns.
 func (d *Definition) setTables() (tables []Field) {
 	for _, f := range d.Form {
-		if !d.isPerSet(f) {
+		if !d.IsPerSet(f) {
 			continue
 		}
 
@@ -340,7 +342,7 @@ func (d *Definition) setTables() (tables []Field) {
 				Title:    title,
 				Type:     procedure.FieldRows,
 				Optional: true,
-				Most:     maxTasks,
+				Most:     MaxTasks,
 				At:       f.At,
 				Only:     f.Only,
 				Columns:  d.unitAndPeriodColumns(f.At),
@@ -374,15 +376,15 @@ func (d *Definition) addTableHints(widgets map[string]string, only map[string][]
 	}
 }
 
-// laneSourceFields returns the fields of the filing from which a stage in a lane computes its own fields; nil outside a
+// LaneSourceFields returns the fields of the filing from which a stage in a lane computes its own fields; nil outside a
 // lane. The workflow gets the computed values only with the answer, so the stage is asked again when one of these
 // fields is corrected.
-func (d *Definition) laneSourceFields(stage string) []string {
-	if !d.inLane(stage) {
+func (d *Definition) LaneSourceFields(stage string) []string {
+	if !d.InLane(stage) {
 		return nil
 	}
-	return slices.DeleteFunc(d.withSources(d.fieldsAskedAt(stage)), func(name string) bool {
-		return !d.isFiledField(name)
+	return slices.DeleteFunc(d.WithSources(d.FieldsAskedAt(stage)), func(name string) bool {
+		return !d.IsFiledField(name)
 	})
 }
 
@@ -398,8 +400,8 @@ func (d *Definition) compileTables() (all []procedure.Table) {
 	return all
 }
 
-// describeSets says how often a stage's fields are filled in, or returns "" for once.
-func (d *Definition) describeSets(stage string) string {
+// DescribeSets says how often a stage's fields are filled in, or returns "" for once.
+func (d *Definition) DescribeSets(stage string) string {
 	switch s := d.Scope(stage); {
 	case s.Units != "" && s.Periods != "":
 		return "每个单位每期各填一份"

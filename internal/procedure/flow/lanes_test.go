@@ -16,21 +16,21 @@ func TestFieldsOfLanesAreProven(t *testing.T) {
 		flaws  []string
 	}{
 		"as it is":               {func(*Definition) {}, nil},
-		"a total above one unit": {func(d *Definition) { d.askIf("x", reaches("homes", 30)) }, nil},
+		"a total above one unit": {func(d *Definition) { AskIf(d, "x", Reaches("homes", 30)) }, nil},
 		"a total above all": {
-			func(d *Definition) { d.askIf("x", reaches("homes", 31)) },
+			func(d *Definition) { AskIf(d, "x", Reaches("homes", 31)) },
 			[]string{"order.unreachable x"},
 		},
 		"both lanes afterwards": {
-			func(d *Definition) { d.askIf("x", reaches("gap", 6), not(reaches("width", 4))) },
+			func(d *Definition) { AskIf(d, "x", Reaches("gap", 6), Not(Reaches("width", 4))) },
 			nil,
 		},
 		"a contradiction": {
-			func(d *Definition) { d.askIf("x", reaches("gap", 6), not(reaches("gap", 4))) },
+			func(d *Definition) { AskIf(d, "x", Reaches("gap", 6), Not(Reaches("gap", 4))) },
 			[]string{"order.unreachable x"},
 		},
 		"another lane's field": {
-			func(d *Definition) { d.Line("fire").When = []Test{reaches("gap", 6)} },
+			func(d *Definition) { d.Line("fire").When = []Test{Reaches("gap", 6)} },
 			[]string{"side.shared fire"},
 		},
 		"a source in another lane": {
@@ -38,7 +38,7 @@ func TestFieldsOfLanesAreProven(t *testing.T) {
 			[]string{"side.shared fire"},
 		},
 		"a share of a total": {
-			func(d *Definition) { d.askIf("x", share("homes", 1, 2, false, "gap")) },
+			func(d *Definition) { AskIf(d, "x", ShareOf("homes", 1, 2, false, "gap")) },
 			[]string{"side.sets x"},
 		},
 		"a correction in a lane": {
@@ -46,17 +46,17 @@ func TestFieldsOfLanesAreProven(t *testing.T) {
 			[]string{"side.shared fire"},
 		},
 	} {
-		d := withFields(
+		d := WithFields(
 			Field{Name: "places", Type: procedure.FieldUnits, Level: procedure.Community, Most: 3},
 			Field{Name: "gap", Type: number, At: "plan"},
 			Field{Name: "width", Type: number, At: "fire"},
 			Field{Name: "homes", Type: number, Most: 10, At: "count"},
 		)
-		d.insert("done", Line{
+		Insert(d, "done", Line{
 			Name: "both",
-			Side: []Lane{{[]Line{ask("plan")}}, {[]Line{ask("fire")}}},
-		}, Line{Name: "all", Each: &Each{"places", []Line{ask("count")}}})
+			Side: []Lane{{[]Line{Ask("plan")}}, {[]Line{Ask("fire")}}},
+		}, Line{Name: "all", Each: &Each{"places", []Line{Ask("count")}}})
 		c.change(d)
-		require.Equal(t, c.flaws, codes(Check(d).Flaws), name)
+		require.Equal(t, c.flaws, Codes(Check(d).Flaws), name)
 	}
 }

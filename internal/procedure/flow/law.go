@@ -55,7 +55,7 @@ func CheckLaw(d *Definition) (flaws []Flaw) {
 // forEditionOf returns the rules to which d is held. A copy of an earlier edition keeps the rules of that edition, so
 // that it can still be published. Definition.Outdated tells its district what the law has added since.
 func (w *legalRules) forEditionOf(d *Definition) *legalRules {
-	nearest, _ := d.findNearestEdition(w.template.Template)
+	nearest, _ := FindNearestEdition(d, w.template.Template)
 	return newLegalRules(nearest.Expand())
 }
 
@@ -75,7 +75,7 @@ func newLegalRules(definition *Definition) *legalRules {
 				s.wait = l.Name
 				break
 			}
-			if l.Show != nil && slices.Contains(l.neededNames(), f.Name) {
+			if l.Show != nil && slices.Contains(l.NeededNames(), f.Name) {
 				s.notice = l.Name
 			}
 		}
@@ -90,7 +90,7 @@ func newLegalRules(definition *Definition) *legalRules {
 	// A copy must keep each date that ends a legally fixed period. It must also keep the date from which that one is
 	// computed, the dates that it limits, and the lines that wait for it or are due on it.
 	for _, f := range definition.Form {
-		if !f.endsFixedPeriod() {
+		if !endsFixedPeriod(f) {
 			continue
 		}
 		for _, o := range definition.Form {
@@ -100,7 +100,7 @@ func newLegalRules(definition *Definition) *legalRules {
 			}
 		}
 		for _, l := range lines {
-			if l.lastDayField() == f.Name {
+			if lastDayField(*l) == f.Name {
 				add(&rules.lines, l.Name)
 			}
 		}
@@ -108,7 +108,7 @@ func newLegalRules(definition *Definition) *legalRules {
 
 	for _, l := range lines {
 		if slices.ContainsFunc(l.When, func(t Test) bool { return t.Fixed }) {
-			for _, name := range definition.withSources(definition.namesRead(Line{When: l.When})) {
+			for _, name := range definition.WithSources(definition.NamesRead(Line{When: l.When})) {
 				if f := definition.Field(name); f != nil {
 					add(&rules.fields, name)
 					add(&rules.lines, f.At)
@@ -121,7 +121,7 @@ func newLegalRules(definition *Definition) *legalRules {
 			add(&rules.lines, l.Name)
 		}
 		if (l.Open != nil && l.Open.Fixed) ||
-			slices.ContainsFunc(definition.periodsOf(*l), func(p Period) bool { return p.Fixed }) {
+			slices.ContainsFunc(definition.PeriodsOf(*l), func(p Period) bool { return p.Fixed }) {
 			add(&rules.lines, l.Name)
 			if l.Show != nil {
 				add(&rules.displays, l.Name)
@@ -153,7 +153,7 @@ func (w *legalRules) violations(d *Definition) []Flaw {
 	}
 
 	for _, name := range w.lines {
-		if mine := d.Line(c.names[name]); mine != nil && mine.Ask != nil && !isHumanStage(mine) {
+		if mine := d.Line(c.names[name]); mine != nil && mine.Ask != nil && !IsHumanStage(mine) {
 			c.locateAtLine(*mine)
 			c.addFlaw("fixed", "本环节为法定环节，须人工办理，不得由外部系统答复")
 		}
@@ -190,12 +190,12 @@ func (c *comparison) checkFieldKept(f Field) {
 	want.Within = c.names[f.Within]
 	want.When = mine.When
 	want.Computed = c.names.translateComputed(f.Computed)
-	if f.endsFixedPeriod() && mine.op() == OpAfter && isNeverShorter(*mine.Computed.Period, *f.Computed.Period) {
+	if endsFixedPeriod(f) && mine.Op() == OpAfter && isNeverShorter(*mine.Computed.Period, *f.Computed.Period) {
 		want.Computed.Period = mine.Computed.Period
 	}
 
 	want.Only = mine.Only // the checker refuses a private field that a line reads
-	if !equalJSON(want, *mine) || !sameTests(c.names.translateTests(f.When), mine.When) {
+	if !EqualJSON(want, *mine) || !sameTests(c.names.translateTests(f.When), mine.When) {
 		c.addFlaw("fixed",
 			"本字段用于计算法定人数或期限，其类型、上限、限值字段、填写人、填写条件及是否必填须与模板一致")
 	}
@@ -253,34 +253,34 @@ func (c *comparison) checkChoicesHaveQuorum(f, mine Field) {
 // periods, has nested it, or omits figures from its notice.
 func (c *comparison) checkLineKept(l Line) {
 	t, mine := c.template, c.d.Line(c.names[l.Name])
-	c.at = Flaw{Line: c.names[l.Name], Message: t.displayName(l.Name)}
+	c.at = Flaw{Line: c.names[l.Name], Message: t.DisplayName(l.Name)}
 	if mine == nil || !sameTests(c.names.translateTests(l.When), mine.When) || !c.keepsPeriods(l, *mine) ||
-		!l.Open.isKeptBy(mine.Open) || !c.keepsLastDay(l, *mine) {
-		c.addFlaw("fixed", "法定步骤不得修改或删除：%s", t.describeCondition(l.When)+t.describeLine(l))
+		!isKeptBy(l.Open, mine.Open) || !c.keepsLastDay(l, *mine) {
+		c.addFlaw("fixed", "法定步骤不得修改或删除：%s", t.DescribeCondition(l.When)+t.DescribeLine(l))
 		return
 	}
 
-	if lineIndex(t.Order, l.Name) >= 0 && lineIndex(c.d.Order, mine.Name) < 0 {
+	if LineIndex(t.Order, l.Name) >= 0 && LineIndex(c.d.Order, mine.Name) < 0 {
 		c.addFlaw("fixed", "法定步骤不得置于同时办理、分单位办理或定期办理之内")
 	}
 
 	// The checker proves that a notice's required fields have values, so keeping them also rules out a path on which
 	// one of them is dropped.
-	for _, name := range l.neededNames() {
+	for _, name := range l.NeededNames() {
 		f, ours := t.Field(name), c.names[name]
-		figure := f != nil && (f.isNumeric() || f.Type == procedure.FieldDate)
+		figure := f != nil && (f.IsNumeric() || f.Type == procedure.FieldDate)
 		switch {
 		case l.Show == nil || (!figure && !slices.Contains(c.fields, name)) || ours == "":
-		case !slices.Contains(mine.neededNames(), ours):
-			c.addFlaw("fixed", "正文须载明依法应公布的%s", c.d.displayName(ours))
-		case c.d.Field(ours) != nil && c.d.Field(ours).emptyText() != "" && f.emptyText() == "":
-			c.addFlaw("fixed", "%s依法应予公布，须设为必填", c.d.displayName(ours))
+		case !slices.Contains(mine.NeededNames(), ours):
+			c.addFlaw("fixed", "正文须载明依法应公布的%s", c.d.DisplayName(ours))
+		case c.d.Field(ours) != nil && c.d.Field(ours).EmptyText() != "" && f.EmptyText() == "":
+			c.addFlaw("fixed", "%s依法应予公布，须设为必填", c.d.DisplayName(ours))
 		}
 	}
 }
 
 // lastDayField returns the date field until which l waits, or on which its stage is due, or "".
-func (l Line) lastDayField() string {
+func lastDayField(l Line) string {
 	switch {
 	case l.Wait != nil:
 		return l.Wait.Until
@@ -293,14 +293,14 @@ func (l Line) lastDayField() string {
 // keepsLastDay reports whether the copy's line mine ends on the same date field as the template's line l, if l is a
 // wait or the law fixes that date.
 func (c *comparison) keepsLastDay(l, mine Line) bool {
-	isFixed := l.Wait != nil || slices.Contains(c.fields, l.lastDayField())
-	return !isFixed || mine.lastDayField() == c.names[l.lastDayField()]
+	isFixed := l.Wait != nil || slices.Contains(c.fields, lastDayField(l))
+	return !isFixed || lastDayField(mine) == c.names[lastDayField(l)]
 }
 
 // keepsPeriods reports whether the copy's line mine keeps the fixed periods of the template's line l. A notice or
 // wait may be longer.
 func (c *comparison) keepsPeriods(l, mine Line) bool {
-	theirs, ours := c.template.periodsOf(l), c.d.periodsOf(mine)
+	theirs, ours := c.template.PeriodsOf(l), c.d.PeriodsOf(mine)
 	if !slices.ContainsFunc(theirs, func(p Period) bool { return p.Fixed }) {
 		return true
 	}
@@ -320,6 +320,6 @@ func isNeverShorter(p, least Period) bool {
 func sameTests(a, b []Test) bool {
 	return slices.EqualFunc(a, b, func(t, o Test) bool {
 		t.Fixed = o.Fixed
-		return equalJSON(t, o)
+		return EqualJSON(t, o)
 	})
 }

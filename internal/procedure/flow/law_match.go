@@ -88,8 +88,8 @@ func matchCounterparts(template, d *Definition) counterparts {
 		func(l, o *Line) bool { return len(l.When) > 0 && sameTests(m.translateTests(l.When), o.When) },
 		func(l, o *Line) bool { return l.Wait != nil && o.Wait.Until != "" && o.Wait.Until == m[l.Wait.Until] },
 		func(l, o *Line) bool {
-			return slices.ContainsFunc(template.fieldsAskedAt(l.Name), func(name string) bool {
-				return slices.Contains(d.fieldsAskedAt(o.Name), m[name])
+			return slices.ContainsFunc(template.FieldsAskedAt(l.Name), func(name string) bool {
+				return slices.Contains(d.FieldsAskedAt(o.Name), m[name])
 			})
 		},
 	} {
@@ -129,7 +129,7 @@ func matchingText(l *Line) string {
 	case l.Open != nil:
 		return string(l.Open.Kind)
 	}
-	return strings.TrimSpace(replaceVariables(l.texts()[0], func(string) string { return "" }))
+	return strings.TrimSpace(ReplaceVariables(l.Texts()[0], func(string) string { return "" }))
 }
 
 // translateTests returns copies of a template's tests with Of and Share.Of renamed for the copy. Before, After and
@@ -160,4 +160,21 @@ func (m counterparts) templateName(name string) string {
 		}
 	}
 	return ""
+}
+
+// translateComputed returns a copy of c, or nil for nil, in which a template's field names are replaced by those in
+// the district's copy.
+func (names counterparts) translateComputed(c *Computed) *Computed {
+	if c == nil {
+		return nil
+	}
+	own := *c
+	own.Of, own.Bands = nil, nil
+	for _, name := range c.Of {
+		own.Of = append(own.Of, names[name])
+	}
+	for _, b := range c.Bands {
+		own.Bands = append(own.Bands, Band{names.translateTests(b.When), b.Value})
+	}
+	return &own
 }

@@ -25,8 +25,8 @@ import (
 // orderCheck compares the graph of a copy with that of its template.
 type orderCheck struct {
 	*comparison
-	theirs *graph // the graph of the template
-	ours   *graph // the graph of the copy
+	theirs *ControlGraph // the graph of the template
+	ours   *ControlGraph // the graph of the copy
 }
 
 // orderRule is an origin, empty for the filing, and a guard, in the names of the template.
@@ -42,8 +42,8 @@ func (c *comparison) checkOrderKept() {
 	decidedByAnswers := slicex.Filter(c.lines, c.dependsOnlyOnAnswers)
 	o := orderCheck{
 		comparison: c,
-		theirs:     newGraph(c.template, decidedByAnswers),
-		ours:       newGraph(c.d, c.names.translateLines(decidedByAnswers)),
+		theirs:     NewControlGraph(c.template, decidedByAnswers),
+		ours:       NewControlGraph(c.d, c.names.translateLines(decidedByAnswers)),
 	}
 
 	o.markDisplaysOnPaper()
@@ -82,7 +82,7 @@ func (o orderCheck) markDisplaysOnPaper() {
 
 		for _, model := range l.Ask.Answers {
 			if slices.ContainsFunc(model.When, func(t Test) bool { return t.Fixed }) {
-				o.theirs.markReplacement(l.Name, model.Answer, display)
+				o.theirs.MarkReplacement(l.Name, model.Answer, display)
 				o.markAnswersLike(model, o.names[l.Name], o.names[display])
 			}
 		}
@@ -99,7 +99,7 @@ func (o orderCheck) markAnswersLike(model Answer, stage, display string) {
 	for _, a := range mine.Answers {
 		keepsEvidence := a.Attachment || !model.Attachment
 		if keepsEvidence && sameTests(o.names.translateTests(model.When), a.When) {
-			o.ours.markReplacement(stage, a.Answer, display)
+			o.ours.MarkReplacement(stage, a.Answer, display)
 		}
 	}
 }
@@ -120,7 +120,7 @@ func (c *comparison) dependsOnlyOnAnswers(name string) bool {
 func (o orderCheck) countingStages() []string {
 	all := slices.Clone(o.votes)
 	for _, l := range o.template.Lines() {
-		for _, t := range o.template.testsOf(*l) {
+		for _, t := range o.template.TestsOf(*l) {
 			f := o.template.Field(t.Of)
 			if t.Share != nil && f.Type == procedure.FieldNumber && !slices.Contains(all, f.At) {
 				all = append(all, f.At)
@@ -149,63 +149,44 @@ func (o orderCheck) listGuards() (all [][]string) {
 	return all
 }
 
-// searchAvoiding returns the vertices reachable after the line from without carrying out a line in guard. returns says
-// whether returns and corrections are followed too.
-func (g *graph) searchAvoiding(from string, guard []string, returns bool) searchResult {
-	return g.search(from, func(a arc) bool {
-		isReplaced := a.replaces != "" && slices.Contains(guard, a.replaces)
-		return (a.done && slices.Contains(guard, a.from.line.Name)) || isReplaced || (a.returns && !returns)
-	})
-}
-
-// searchWithoutTest returns the vertices reachable after the line from without passing the line named test or
-// taking any of the conditional jumps in all, whose order thus does not matter. It follows returns and corrections
-// only if from is empty.
-func (g *graph) searchWithoutTest(from, test string, all []string) searchResult {
-	return g.search(from, func(a arc) bool {
-		return a.from.line.Name == test || (a.done && slices.Contains(all, a.from.line.Name)) ||
-			(a.returns && from != "")
-	})
-}
-
 // checkRule reports whether the copy obeys r, and adds a flaw if not: after the line from, and without passing a line
 // in guard, the copy must reach no end, phase, vote or notice that the template does not. from and guard are r's lines
 // under the copy's names.
 func (o orderCheck) checkRule(r orderRule, from string, guard []string) bool {
 	failed := slices.Contains(o.failures, r.from)
 	returns := !slices.Contains(o.votes, r.from) // a count that has not failed may be returned for correction
-	allowed, found := o.theirs.searchAvoiding(r.from, r.guard, returns), o.ours.searchAvoiding(from, guard, returns)
+	allowed, found := o.theirs.SearchAvoiding(r.from, r.guard, returns), o.ours.SearchAvoiding(from, guard, returns)
 	if slices.Contains(o.failures, r.guard[0]) {
 		if failed {
 			return true // the next vote is an origin itself
 		}
-		allowed = o.theirs.searchWithoutTest(r.from, r.guard[0], o.failures)
-		found = o.ours.searchWithoutTest(from, guard[0], o.ourFailures())
+		allowed = o.theirs.SearchWithoutTest(r.from, r.guard[0], o.failures)
+		found = o.ours.SearchWithoutTest(from, guard[0], o.ourFailures())
 	}
 
-	possible := o.theirs.searchAvoiding(r.from, nil, true)
+	possible := o.theirs.SearchAvoiding(r.from, nil, true)
 	for _, v := range found.order {
 		l, theirs := v.line, o.names.templateName(v.line.Name)
 		var forbidden bool
 		switch {
-		case found.find(l.Name) != v:
+		case found.Find(l.Name) != v:
 		case completesCase(l):
 			if theirs == "" { // a new end counts as the usual one
-				theirs = findLine(o.template.Order, completesCase).Name
+				theirs = FindLine(o.template.Order, completesCase).Name
 			}
-			forbidden = allowed.find(theirs) == nil
-		case l.End != nil && possible.find(theirs) == nil:
-			forbidden = !slices.ContainsFunc(allowed.order, func(v *vertex) bool { return v.line.End != nil })
-		case theirs == "" || allowed.find(theirs) != nil:
+			forbidden = allowed.Find(theirs) == nil
+		case l.End != nil && possible.Find(theirs) == nil:
+			forbidden = !slices.ContainsFunc(allowed.order, func(v *Vertex) bool { return v.line.End != nil })
+		case theirs == "" || allowed.Find(theirs) != nil:
 		case l.End != nil || l.Phase != "" || slices.Contains(o.votes, theirs) || slices.Contains(o.displays, theirs):
 			forbidden = true
 		case failed && slices.Equal(r.guard, o.countingStages()):
 			// After a failed vote, any other line is forbidden too, unless the copy can also reach it before the vote.
-			forbidden = o.ours.searchAvoiding("", guard, true).find(l.Name) == nil
+			forbidden = o.ours.SearchAvoiding("", guard, true).Find(l.Name) == nil
 		}
 
 		if forbidden {
-			o.reportBypass(found.pathTo(v), l, guard, failed)
+			o.reportBypass(found.PathTo(v), l, guard, failed)
 			return false
 		}
 	}
@@ -215,14 +196,14 @@ func (o orderCheck) checkRule(r orderRule, from string, guard []string) bool {
 
 // reportBypass adds a flaw that path reaches the line to without passing a line in guard, located at the path's first
 // jump that the template lacks. failed says that the path starts at a failed vote or quorum.
-func (o orderCheck) reportBypass(path []arc, to *Line, guard []string, failed bool) {
+func (o orderCheck) reportBypass(path []Arc, to *Line, guard []string, failed bool) {
 	o.locateAtLine(*to)
 	for _, a := range path {
 		from, next := o.names.templateName(a.from.line.Name), o.names.templateName(a.to.line.Name)
 		if o.ours.after[a.from.line.Name] != a.to.line.Name &&
-			!slices.ContainsFunc(o.theirs.nodes, func(v *vertex) bool {
+			!slices.ContainsFunc(o.theirs.nodes, func(v *Vertex) bool {
 				return v.line.Name == from &&
-					slices.ContainsFunc(v.arcs, func(b arc) bool { return b.to != nil && b.to.line.Name == next })
+					slices.ContainsFunc(v.arcs, func(b Arc) bool { return b.to != nil && b.to.line.Name == next })
 			}) {
 			o.locateAtLine(*a.from.line)
 			break
@@ -232,14 +213,14 @@ func (o orderCheck) reportBypass(path []arc, to *Line, guard []string, failed bo
 	var words string
 	for i, name := range guard {
 		if l := o.d.Line(name); l.Go != "" {
-			words += textIf(i > 0, "或") + "对“" + o.d.describeTests(l.When) + "”的判断"
+			words += textIf(i > 0, "或") + "对“" + o.d.DescribeTests(l.When) + "”的判断"
 		} else {
-			words += textIf(i > 0, "或") + o.d.displayName(name)
+			words += textIf(i > 0, "或") + o.d.DisplayName(name)
 		}
 	}
 
 	o.addFlaw("fixed", "%s未经%s即可到达%s。法定步骤不得绕过",
-		textIf(failed, "到会人数不足或表决未通过后，"), words, o.d.displayName(to.Name))
+		textIf(failed, "到会人数不足或表决未通过后，"), words, o.d.DisplayName(to.Name))
 }
 
 // checkOwnQuorums adds a flaw if a vote can succeed without passing a quorum test that the district has added, or if
@@ -268,10 +249,10 @@ func (o orderCheck) checkMeetingOrder() {
 	for _, s := range o.meetings {
 		for _, step := range [][2]string{{s.stage, s.notice}, {s.notice, s.wait}} {
 			from, guard := o.names[step[0]], o.names.translateLines(step[1:])
-			found := o.ours.searchAvoiding(from, guard, true)
+			found := o.ours.SearchAvoiding(from, guard, true)
 			for _, vote := range o.names.translateLines(o.votes) {
-				if v := found.find(vote); v != nil && from != "" && len(guard) > 0 {
-					o.reportBypass(found.pathTo(v), v.line, guard, false)
+				if v := found.Find(vote); v != nil && from != "" && len(guard) > 0 {
+					o.reportBypass(found.PathTo(v), v.line, guard, false)
 				}
 			}
 		}
@@ -285,14 +266,14 @@ func (o orderCheck) checkNoticeIsImmediate(s meetingCall) {
 		return
 	}
 	stage, notice := o.names[s.stage], o.names[s.notice]
-	for _, v := range o.ours.searchAvoiding(stage, []string{stage, notice}, true).order {
+	for _, v := range o.ours.SearchAvoiding(stage, []string{stage, notice}, true).order {
 		l := v.line
-		takesTime := l.Ask != nil || l.Open != nil || l.Call != nil || l.Wait != nil || len(o.d.periodsOf(*l)) > 0
+		takesTime := l.Ask != nil || l.Open != nil || l.Call != nil || l.Wait != nil || len(o.d.PeriodsOf(*l)) > 0
 		if takesTime && l.Name != stage && l.Name != notice &&
-			o.ours.searchAvoiding(l.Name, []string{stage}, true).find(notice) != nil {
+			o.ours.SearchAvoiding(l.Name, []string{stage}, true).Find(notice) != nil {
 			o.locateAtLine(*l)
 			o.addFlaw("fixed", "本步骤位于%s和会议通知之间，可能导致通知期不足法定天数。请将其移至%[1]s之前或通知之后",
-				o.d.displayName(stage))
+				o.d.DisplayName(stage))
 		}
 	}
 }
@@ -301,16 +282,16 @@ func (o orderCheck) checkNoticeIsImmediate(s meetingCall) {
 // that leads there in the template. A handover end completes a case without any legally fixed line, because another
 // body takes the matter over.
 func (o orderCheck) checkHandoverEnds() {
-	free := o.theirs.searchAvoiding("", o.lines, true)
-	early := o.theirs.search("", func(a arc) bool { return a.from.line.Phase != "" })
+	free := o.theirs.SearchAvoiding("", o.lines, true)
+	early := o.theirs.Search("", func(a Arc) bool { return a.from.line.Phase != "" })
 	for _, end := range o.template.Lines() {
-		if !completesCase(end) || free.find(end.Name) == nil {
+		if !completesCase(end) || free.Find(end.Name) == nil {
 			continue
 		}
 
 		var stages []string
 		for _, v := range o.theirs.nodes {
-			if slices.ContainsFunc(v.arcs, func(a arc) bool { return a.to != nil && a.to.line.Name == end.Name }) {
+			if slices.ContainsFunc(v.arcs, func(a Arc) bool { return a.to != nil && a.to.line.Name == end.Name }) {
 				stages = append(stages, v.line.Name)
 			}
 		}
@@ -318,12 +299,12 @@ func (o orderCheck) checkHandoverEnds() {
 		guard := o.names.translateLines(slices.Compact(stages))
 		for _, l := range o.d.Lines() {
 			theirs := o.names.templateName(l.Name)
-			if theirs == "" || early.find(theirs) != nil || slices.Contains(guard, l.Name) {
+			if theirs == "" || early.Find(theirs) != nil || slices.Contains(guard, l.Name) {
 				continue
 			}
-			found := o.ours.search(l.Name, func(a arc) bool { return slices.Contains(guard, a.from.line.Name) })
-			if v := found.find(o.names[end.Name]); v != nil {
-				o.reportBypass(found.pathTo(v), v.line, guard, false)
+			found := o.ours.Search(l.Name, func(a Arc) bool { return slices.Contains(guard, a.from.line.Name) })
+			if v := found.Find(o.names[end.Name]); v != nil {
+				o.reportBypass(found.PathTo(v), v.line, guard, false)
 				break
 			}
 		}
@@ -341,11 +322,11 @@ func (o orderCheck) checkNoFalseSuccess() {
 		anew = append(anew, o.names[s.stage])
 	}
 
-	before := o.ours.searchAvoiding("", anew, true)
+	before := o.ours.SearchAvoiding("", anew, true)
 	for _, from := range o.ourFailures() {
-		for _, v := range o.ours.searchAvoiding(from, anew, true).order {
+		for _, v := range o.ours.SearchAvoiding(from, anew, true).order {
 			l := v.line
-			if l.Show != nil && before.find(l.Name) == nil && successWords.MatchString(l.Show.Title+"\n"+l.Show.Text) {
+			if l.Show != nil && before.Find(l.Name) == nil && successWords.MatchString(l.Show.Title+"\n"+l.Show.Text) {
 				o.locateAtLine(*l)
 				o.addFlaw("fixed", "本公告在到会人数不足或表决未通过时也会发布，不得含有“%s”",
 					successWords.FindString(l.Show.Title+"\n"+l.Show.Text))

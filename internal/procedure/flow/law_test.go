@@ -1,21 +1,16 @@
 package flow
 
 import (
+	"encoding/json"
 	"regexp"
 	"slices"
 	"testing"
-
-	"encoding/json"
 
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
 )
-
-func (d *Definition) remove(names ...string) {
-	d.Order = slices.DeleteFunc(d.Order, func(l Line) bool { return slices.Contains(names, l.Name) })
-}
 
 // shortcut gives a stage one more answer.
 func shortcut(stage, to string) func(*Definition) {
@@ -27,8 +22,8 @@ func shortcut(stage, to string) func(*Definition) {
 func moveLine(name, before string) func(*Definition) {
 	return func(d *Definition) {
 		l := *d.Line(name)
-		d.remove(name)
-		d.insert(before, l)
+		Remove(d, name)
+		Insert(d, before, l)
 	}
 }
 
@@ -182,15 +177,15 @@ func TestNoWayRoundTheLaw(t *testing.T) {
 			change:   moveLine("few_councillors", "record"),
 		},
 		{template: "fund", name: "vote skipped", says: "不得绕过", change: shortcut("shortlist", "review")},
-		{template: "fund", name: "no notice", says: kept, change: func(d *Definition) { d.remove("summons") }},
-		{template: "fund", name: "no wait", says: kept, change: func(d *Definition) { d.remove("until_vote") }},
+		{template: "fund", name: "no notice", says: kept, change: func(d *Definition) { Remove(d, "summons") }},
+		{template: "fund", name: "no wait", says: kept, change: func(d *Definition) { Remove(d, "until_vote") }},
 		{template: "fund", name: "notice skipped", says: "不得绕过", change: shortcut("convene", "until_vote")},
 		{template: "fund", name: "notice after the wait", says: "不足法定天数", change: moveLine("summons", "count")},
 		{
 			template: "fund",
 			name:     "notice held up",
 			says:     "不足法定天数",
-			change:   func(d *Definition) { d.insert("summons", ask("more")) },
+			change:   func(d *Definition) { Insert(d, "summons", Ask("more")) },
 		},
 		{
 			template: "fund",
@@ -240,7 +235,7 @@ func TestNoWayRoundTheLaw(t *testing.T) {
 			name:     "wait skipped",
 			says:     "不得绕过",
 			change: func(d *Definition) {
-				d.insert("until_vote", Line{
+				Insert(d, "until_vote", Line{
 					Name: "hurry",
 					When: []Test{{Of: "body", Is: []string{"居民会议"}}},
 					Go:   "count",
@@ -316,7 +311,7 @@ func TestNoWayRoundTheLaw(t *testing.T) {
 			template: "fund",
 			name:     "the district's quorum removed",
 			says:     "未设置到会人数要求",
-			change:   func(d *Definition) { d.remove("few_councillors") },
+			change:   func(d *Definition) { Remove(d, "few_councillors") },
 		},
 		{template: "fund", name: "a meeting named like the law's", says: "不得添加", change: addMeeting("居民会议（简化）")},
 		{
@@ -344,7 +339,7 @@ func TestNoWayRoundTheLaw(t *testing.T) {
 			says:     "不得置于",
 			change: func(d *Definition) {
 				shown := *d.Line("resolution")
-				*d.Line("resolution") = Line{Name: "both", Side: []Lane{{Do: []Line{shown}}, {Do: []Line{ask("more")}}}}
+				*d.Line("resolution") = Line{Name: "both", Side: []Lane{{Do: []Line{shown}}, {Do: []Line{Ask("more")}}}}
 				shortcut("more", "record")(d)
 			},
 		},
@@ -376,7 +371,7 @@ func TestNoWayRoundTheLaw(t *testing.T) {
 			template: "matching",
 			name:     "completed at the other end, without a phase",
 			says:     "不得绕过",
-			change:   func(d *Definition) { d.remove("running"); shortcut("strike", "referred")(d) },
+			change:   func(d *Definition) { Remove(d, "running"); shortcut("strike", "referred")(d) },
 		},
 		{
 			template: "matching",
@@ -440,7 +435,7 @@ func TestLawfulChangesPass(t *testing.T) {
 			for _, before := range []string{
 				"convene", "until_vote", "count", "few_residents", "resolution", "account", "done",
 			} {
-				d.insert(before, ask("before_"+before))
+				Insert(d, before, Ask("before_"+before))
 			}
 		},
 		"longer": func(d *Definition) {
@@ -480,7 +475,7 @@ func TestLawfulChangesPass(t *testing.T) {
 		"review before the vote":   moveLine("review", "convene"),
 		"back to the beginning":    shortcut("inquorate", "allot"),
 		"accounts shown again":     shortcut("audit", "claim"),
-		"stages removed":           func(d *Definition) { d.remove("call", "record", "to_society", "witness_signs") },
+		"stages removed":           func(d *Definition) { Remove(d, "call", "record", "to_society", "witness_signs") },
 		"a meeting of its own": func(d *Definition) {
 			addMeeting("楼长会")(d)
 			quorum := &d.Line("few_councillors").When
@@ -488,7 +483,7 @@ func TestLawfulChangesPass(t *testing.T) {
 		},
 		"only the law's meetings": func(d *Definition) {
 			d.Field("body").Choices = d.Field("body").Choices[:2]
-			d.remove("few_councillors")
+			Remove(d, "few_councillors")
 		},
 	} {
 		d := fresh(t, "fund")

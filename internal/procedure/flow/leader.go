@@ -13,16 +13,16 @@ import (
 
 // asksLeaders reports whether the definition names the filer's office head or superior anywhere.
 func (d *Definition) asksLeaders() bool {
-	return slices.ContainsFunc(d.allWhos(), func(w locatedWho) bool { return w.Leader != "" })
+	return slices.ContainsFunc(d.AllWhos(), func(w locatedWho) bool { return w.Leader != "" })
 }
 
-// postOf returns w without its Leader: the post that is asked where nobody is named. If staff of several levels file,
+// PostOf returns w without its Leader: the post that is asked where nobody is named. If staff of several levels file,
 // that is the head at the first level; the store replaces it by the head of the filer's unit.
-func (d *Definition) postOf(w Who) Who {
+func (d *Definition) PostOf(w Who) Who {
 	if w.Leader == "" {
 		return w
 	}
-	level := d.firstStarter().Level()
+	level := d.FirstStarter().Level()
 	if procedure.Where(w.At) == procedure.AtStreets {
 		level = procedure.Street
 	}
@@ -30,30 +30,11 @@ func (d *Definition) postOf(w Who) Who {
 	return w
 }
 
-// checkStageHolder checks who is asked at a stage, with both ways to divide it.
-func (c *checker) checkStageHolder(s *Stage, in listContext) {
-	w, where := s.Who, procedure.Where(s.Who.At)
-	c.checkLeaders(w)
-	switch {
-	case w.Leader == "":
-		c.checkWho(w, in)
-	case w.Leader.Title() == "":
-		c.addFlaw("seat.leader", "请选择发起人的科室负责人（office）或分管领导（superior）")
-	case w.Role.IsOffice():
-		c.addFlaw("seat.office", "%s空缺时的办理人须为岗位，不得为科室", w.Leader.Title())
-	case (where != procedure.AtInitiator && where != procedure.AtStreets) || w.Everyone || w.Person != nil ||
-		len(w.Units) > 0:
-		c.addFlaw("seat.leader", "%s仅限一人，且须属于发起单位或所在街道", w.Leader.Title())
-	case w.Role != "" || where == procedure.AtStreets || c.d.Public: // the filer's own unit has a head at every level
-		c.checkWho(c.d.postOf(w), in)
-	}
-}
-
 // describeLeader returns who is asked for a Who with a Leader, and who stands in.
 func (d *Definition) describeLeader(w Who) string {
 	post := "单位负责人"
 	if w.Role != "" {
-		post = d.postTitle(w.Role)
+		post = d.PostTitle(w.Role)
 	}
 	inStreet := textIf(procedure.Where(w.At) == procedure.AtStreets, "街道内")
 	return inStreet + w.Leader.Title() + "〔空缺时为" + post + "〕" + d.describeLeaders(w.Leaders)

@@ -23,7 +23,7 @@ func TestOnlyAStageInTheFilersUnitOrStreetGoesToHisLeader(t *testing.T) {
 	} {
 		d := Template("leave")
 		change(d)
-		require.Contains(t, codes(Check(d).Flaws), flaw)
+		require.Contains(t, Codes(Check(d).Flaws), flaw)
 	}
 }
 

@@ -15,45 +15,52 @@ import (
 // copies are held, so those files never change.
 //
 //go:embed library
-var library embed.FS
+var files embed.FS
 
-// edition is one folder of the library. It has only the templates that differ from those of the later editions.
-type edition struct {
+// Edition is one folder of the library. It has only the templates that differ from those of the later editions.
+type Edition struct {
 	// templates holds each template as JSON, which is read many times faster than its file.
 	templates func() map[string][]byte
 	// street holds the variants for a street that works without the district's hotline.
 	street func() map[string][]byte
 }
 
-func newEdition(folder string) edition {
-	return edition{
+func newEdition(folder string) Edition {
+	return Edition{
 		templates: sync.OnceValue(func() map[string][]byte { return readTemplates(folder) }),
 		street:    sync.OnceValue(func() map[string][]byte { return readTemplates(folder + "/street") }),
 	}
 }
 
+// Template returns a fresh copy of the named template if e has it, or nil.
+func (e Edition) Template(name string) *Definition { return decodeTemplate(e.templates()[name]) }
+
+// StreetTemplate returns a fresh copy of the street's variant of the named template if e has it, or nil.
+func (e Edition) StreetTemplate(name string) *Definition { return decodeTemplate(e.street()[name]) }
+
 var (
-	// edition9 has the templates of format 9. Stored copies of still earlier templates meet its legal rules.
-	edition9       = newEdition("library/released/9")
-	edition10      = newEdition("library/released/10")
+	// Edition9 has the templates of format 9. Stored copies of still earlier templates meet its legal rules.
+	Edition9 = newEdition("library/released/9")
+	// Edition10 has the templates of format 10.
+	Edition10      = newEdition("library/released/10")
 	currentEdition = newEdition("library")
 
 	// editions lists the editions from the latest.
-	editions = []edition{currentEdition, edition10, edition9}
+	editions = []Edition{currentEdition, Edition10, Edition9}
 )
 
 // Templates returns the names of the library's templates: procedures that a district copies, changes and publishes.
 var Templates = sync.OnceValue(func() []string { return listTemplates("library") })
 
 func listTemplates(folder string) []string {
-	files, _ := fs.Glob(library, folder+"/*.yaml") // the pattern is valid
+	files, _ := fs.Glob(files, folder+"/*.yaml") // the pattern is valid
 	return slicex.Map(files, func(file string) string { return strings.TrimSuffix(path.Base(file), ".yaml") })
 }
 
 func readTemplates(folder string) map[string][]byte {
 	all := map[string][]byte{}
 	for _, name := range listTemplates(folder) {
-		file, _ := library.ReadFile(folder + "/" + name + ".yaml") // it was listed
+		file, _ := files.ReadFile(folder + "/" + name + ".yaml") // it was listed
 		d, err := Read(file)
 		if err != nil {
 			panic(name + ": " + err.Error()) // a test reads them all
@@ -65,34 +72,33 @@ func readTemplates(folder string) map[string][]byte {
 }
 
 // Template returns a fresh copy of the named template, or nil.
-func Template(name string) *Definition { return decodeTemplate(currentEdition.templates()[name]) }
+func Template(name string) *Definition { return currentEdition.Template(name) }
 
 // StreetTemplate returns a fresh copy of the variant of a template that needs no post of the district, or nil.
-func StreetTemplate(name string) *Definition { return decodeTemplate(currentEdition.street()[name]) }
+func StreetTemplate(name string) *Definition { return currentEdition.StreetTemplate(name) }
 
 // Origin returns a fresh copy of the edition of d's template from which d differs least, or nil if d has no template.
 // Of equally close editions it returns the latest. A definition does not record from which edition it was copied.
-func (d *Definition) Origin() *Definition {
-	origin, _ := d.originAndCurrent()
+func Origin(d *Definition) *Definition {
+	origin, _ := OriginAndCurrent(d)
 	return origin
 }
 
-// originAndCurrent returns d's Origin, and the current edition of the same variant: the district's or the street's.
-func (d *Definition) originAndCurrent() (origin, current *Definition) {
-	origin, isOfStreet := d.findNearestEdition(d.Template)
+// OriginAndCurrent returns d's Origin, and the current edition of the same variant: the district's or the street's.
+func OriginAndCurrent(d *Definition) (origin, current *Definition) {
+	origin, isOfStreet := FindNearestEdition(d, d.Template)
 	if isOfStreet {
 		return origin, StreetTemplate(d.Template)
 	}
 	return origin, Template(d.Template)
 }
 
-// findNearestEdition returns a fresh copy of the named template in the edition and variant from which d differs least,
+// FindNearestEdition returns a fresh copy of the named template in the edition and variant from which d differs least,
 // or nil if no edition has it. Of equally close editions it returns the latest.
-func (d *Definition) findNearestEdition(name string) (nearest *Definition, isOfStreet bool) {
+func FindNearestEdition(d *Definition, name string) (nearest *Definition, isOfStreet bool) {
 	fewest := 0
 	for _, e := range editions {
-		for variant, text := range [][]byte{e.templates()[name], e.street()[name]} {
-			template := decodeTemplate(text)
+		for variant, template := range []*Definition{e.Template(name), e.StreetTemplate(name)} {
 			if template == nil {
 				continue
 			}

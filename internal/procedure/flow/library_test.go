@@ -1,9 +1,7 @@
 package flow
 
 import (
-	"context"
 	"fmt"
-	"slices"
 	"strings"
 	"testing"
 
@@ -11,36 +9,17 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
-	"gongzhi/internal/procedure/claims"
-	"gongzhi/internal/slicex"
 	"gongzhi/rules/identity"
 )
-
-type noEarlierCases struct{ district }
-
-func (noEarlierCases) CasesOfPerson(context.Context, procedure.Kind, string) ([]claims.PersonCase, int64, error) {
-	return nil, 0, nil
-}
-
-// readAt reads the part of a template's form that a test cares about.
-func readAt(t *testing.T, template, stage, form string) *formReader {
-	t.Helper()
-	p, err := Publish(Template(template).Text(), "XW", "xw-own", 1)
-	require.NoError(t, err)
-	r, err := intake{noEarlierCases{}, p}.readForm(t.Context(), []byte("{"+form+"}"),
-		procedure.Filer{Stage: stage}, friday)
-	require.NoError(t, err)
-	return r
-}
 
 // Each row names the first of some lines whose condition holds, at and next to the figures of the sources.
 func TestTemplatesBranchAtTheirFigures(t *testing.T) {
 	t.Parallel()
 	first := func(template, stage string, lines ...string) func(string, ...any) string {
 		return func(form string, args ...any) string {
-			r := readAt(t, template, stage, fmt.Sprintf(form, args...))
+			r := ReadAt(t, template, stage, fmt.Sprintf(form, args...))
 			for _, name := range lines {
-				if r.values.Hold(r.Definition.Line(name).When) {
+				if r.Values.Hold(r.Definition.Line(name).When) {
 					return name
 				}
 			}
@@ -98,12 +77,12 @@ func TestTemplatesComputeTheirAmounts(t *testing.T) {
 		{years: 100, days: -1, amount: int64(20_000)},
 		{years: 100, days: 0, amount: int64(600_000)},
 	} {
-		card := identity.NewCard(sampleRegion, calendar.DateOf(friday).AddMonths(-12*row.years).AddDays(-row.days), 1)
-		require.Equal(t, row.amount, readAt(t, "allowance", "", fmt.Sprintf(`"card":%q`, card)).derived["amount"], row)
+		card := identity.NewCard(sampleRegion, calendar.DateOf(Friday).AddMonths(-12*row.years).AddDays(-row.days), 1)
+		require.Equal(t, row.amount, ReadAt(t, "allowance", "", fmt.Sprintf(`"card":%q`, card)).Derived["amount"], row)
 	}
 
-	r := readAt(t, "subsistence", "means", `"heads":3,"standard":80000,"verified":100000`)
-	require.Equal(t, int64(140_000), r.derived["grant"])
+	r := ReadAt(t, "subsistence", "means", `"heads":3,"standard":80000,"verified":100000`)
+	require.Equal(t, int64(140_000), r.Derived["grant"])
 }
 
 func TestACopyKeepsWhatTheLawFixesInItsTemplate(t *testing.T) {
@@ -146,7 +125,7 @@ func TestEverydayTemplatesHaveNoFindings(t *testing.T) {
 			proof := Check(d)
 			require.Empty(t, proof.Flaws)
 			require.Empty(t, proof.Doubts)
-			require.Empty(t, d.Expand().CheckVacancies(func(r procedure.Role) bool {
+			require.Empty(t, CheckVacancies(d.Expand(), func(r procedure.Role) bool {
 				return r.Level() != procedure.Department
 			}))
 		})
@@ -160,10 +139,10 @@ func TestTemplatesCallObjectionsUnfoundedByOneCode(t *testing.T) {
 	for _, name := range Templates() {
 		d := Template(name).Expand()
 		for _, l := range d.Lines() {
-			if l.objectionStage() == "" {
+			if l.ObjectionStage() == "" {
 				continue
 			}
-			for _, a := range d.Stage(l.objectionStage()).Answers {
+			for _, a := range d.Stage(l.ObjectionStage()).Answers {
 				if strings.Contains(a.Label+a.Said, "不成立") {
 					found++
 					require.Equal(t, Unfounded, a.Answer, name)
@@ -179,21 +158,4 @@ func TestTheWorkflowOfATransferDoesNotGetTheMembersName(t *testing.T) {
 	facts := Template("transfer").Expand().Facts(Values{{Name: "member", Is: "丁一"}}, procedure.Holder{})
 	require.Contains(t, facts.Title, "丁一")
 	require.Empty(t, facts.Values.Get("member").Is)
-}
-
-func TestTemplatesPayToABankAndShowTheirPapers(t *testing.T) {
-	t.Parallel()
-	for _, name := range Templates() {
-		require.True(t, Template(name).namesBanks(), name)
-		require.True(t, Template(name).showsPapersToDeciders(), name)
-	}
-
-	isAboutBank := func(f procedure.Finding) bool { return f.Field == "bank" }
-	for form, isRefused := range map[string]bool{``: false, `"account":"62220001"`: true} {
-		require.Equal(t, isRefused, slices.ContainsFunc(readAt(t, "relief", "", form).findings, isAboutBank), form)
-	}
-
-	warnings := templateOfFormat10("allowance").Expand().Warnings(func(procedure.Seat) (int, int) { return 0, 0 })
-	require.Subset(t, slicex.Map(warnings, func(w Flaw) string { return w.Line + " " + w.Code }),
-		[]string{"unfit papers.hidden", "first_pay pays.bank"})
 }

@@ -31,7 +31,7 @@ type matterParts struct {
 
 // describeMatter derives the matter of a case from its form: who asks, for how much and when, and then the other short
 // values. Private fields are left out even for those who may read them.
-func (i intake) describeMatter(_ context.Context, in procedure.MatterSource) (procedure.Matter, error) {
+func (i FormIntake) describeMatter(_ context.Context, in procedure.MatterSource) (procedure.Matter, error) {
 	d := i.Definition
 	parts := d.collectMatter(in, func(f Field) bool { return len(f.Only) == 0 })
 	leading := min(len(parts.amounts), leadingAmounts)

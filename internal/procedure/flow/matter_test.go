@@ -23,7 +23,7 @@ func TestTheMatterOfADefinitionIsDerivedFromItsPublicFields(t *testing.T) {
 		},
 	}
 
-	p := procedure.Procedure{Schema: objectSchema("救助", d.Form), UI: mustMarshal(d.layoutHints())}
+	p := procedure.Procedure{Schema: objectSchema("救助", d.Form), UI: MustMarshal(d.layoutHints())}
 	describe := func(form string) procedure.Matter {
 		source, err := p.ReadMatterSource([]byte(form), nil)
 		require.NoError(t, err)
@@ -66,7 +66,7 @@ func TestTheMatterLeadsWithWhoHowMuchAndWhen(t *testing.T) {
 
 	p := Published{
 		Definition: &d,
-		Procedure:  procedure.Procedure{Schema: objectSchema("请假", d.Form), UI: mustMarshal(d.layoutHints())},
+		Procedure:  procedure.Procedure{Schema: objectSchema("请假", d.Form), UI: MustMarshal(d.layoutHints())},
 	}
 
 	by := procedure.Actor{User: "ding", Name: "丁一", Role: procedure.Member}
@@ -117,7 +117,7 @@ func TestTheGistHasNoRateWithoutItsTotal(t *testing.T) {
 
 	p := Published{
 		Definition: &d,
-		Procedure:  procedure.Procedure{Schema: objectSchema("补助", d.Form), UI: mustMarshal(d.layoutHints())},
+		Procedure:  procedure.Procedure{Schema: objectSchema("补助", d.Form), UI: MustMarshal(d.layoutHints())},
 	}
 	form := []byte(`{"heads": 2, "rate": 30000, "total": 60000}`)
 	require.Equal(t, "标准 300 元，合计 600 元", p.Gist("补助", procedure.Actor{}, form))

@@ -8,7 +8,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/slicex"
 	"gongzhi/test/need"
@@ -23,21 +22,21 @@ type drafter struct {
 
 // newDrafter returns a drafter with a definition: up to three blocks of approvals, perhaps a display, and a payment.
 func newDrafter(seed uint64) *drafter {
-	w := &drafter{Rand: rand.New(rand.NewPCG(seed, 0)), d: newApplication()}
+	w := &drafter{Rand: rand.New(rand.NewPCG(seed, 0)), d: NewApplication()}
 	w.d.Order = nil
 	for range 1 + w.IntN(3) {
 		w.d.Order = append(w.d.Order, w.writeBlock()...)
 	}
 
 	if w.IntN(2) == 0 {
-		shown := newDisplay("shown")
+		shown := NewDisplay("shown")
 		if w.IntN(2) == 0 {
 			shown.When = []Test{{Of: "minor", Is: []string{Yes}, Not: true}}
 		}
 		w.d.Order = append(w.d.Order, shown)
 	}
 
-	w.d.Order = slices.Concat(w.d.Order, []Line{newPayment("pay"), newWork("archive")}, newApplication().Order[1:])
+	w.d.Order = slices.Concat(w.d.Order, []Line{NewPayment("pay"), NewWork("archive")}, NewApplication().Order[1:])
 	if w.IntN(2) == 0 {
 		w.d.Line("rejected").End.Letter = &ClosingLetter{}
 	}
@@ -61,14 +60,14 @@ func (w *drafter) writeBlock() []Line {
 			Side: []Lane{{[]Line{w.writeApproval()}}, {[]Line{w.writeApproval()}}},
 		}}
 	case 2:
-		return []Line{newWork(fmt.Sprint("check", len(w.approvals))), w.writeApproval()}
+		return []Line{NewWork(fmt.Sprint("check", len(w.approvals))), w.writeApproval()}
 	}
 	return []Line{w.writeApproval()}
 }
 
 // writeApproval returns a stage whose labels say nothing of their meanings.
 func (w *drafter) writeApproval() Line {
-	l := newApproval(fmt.Sprint("approval", len(w.approvals)))
+	l := NewApproval(fmt.Sprint("approval", len(w.approvals)))
 	w.approvals = append(w.approvals, l.Name)
 	l.Ask.Answers[0].Label, l.Ask.Answers[1].Label = "甲", "乙"
 	switch w.IntN(4) {
@@ -98,9 +97,9 @@ func TestProperty_EveryPlantedFaultOfMeaningIsRefused(t *testing.T) {
 			name: "a refusal goes on where time can be granted",
 			code: "refusal.ignored",
 			plant: func(w *drafter) {
-				w.d.insert("pay", newApproval("last"))
+				Insert(w.d, "pay", NewApproval("last"))
 				w.d.Stage("last").Answers[1].Then = ""
-				grantTime(w.d, "last")
+				GrantTime(w.d, "last")
 			},
 		},
 		{
@@ -114,7 +113,7 @@ func TestProperty_EveryPlantedFaultOfMeaningIsRefused(t *testing.T) {
 			name: "a refusal leads to work that goes on",
 			code: "refusal.ignored",
 			plant: func(w *drafter) {
-				tell := newWork("tell")
+				tell := NewWork("tell")
 				tell.Ask.Answers[0].Then, w.pickApproval().Answers[1].Then = "done", "tell"
 				w.d.Order = append(w.d.Order, tell)
 			},
@@ -131,7 +130,7 @@ func TestProperty_EveryPlantedFaultOfMeaningIsRefused(t *testing.T) {
 			name: "consent leads to the refusal",
 			code: "consent.rejected",
 			plant: func(w *drafter) {
-				w.d.insert("pay", newApproval("last"))
+				Insert(w.d, "pay", NewApproval("last"))
 				w.d.Stage("last").Answers[0].Then = "rejected"
 			},
 		},
@@ -154,7 +153,7 @@ func TestProperty_EveryPlantedFaultOfMeaningIsRefused(t *testing.T) {
 			name: "a jump passes all approvals",
 			code: "consent.missing",
 			plant: func(w *drafter) {
-				w.d.insert(w.d.Order[0].Name, Line{
+				Insert(w.d, w.d.Order[0].Name, Line{
 					Name: "jump",
 					When: []Test{{Of: "minor", Is: []string{Yes}}},
 					Go:   "pay",
@@ -184,18 +183,18 @@ func TestProperty_EveryPlantedFaultOfMeaningIsRefused(t *testing.T) {
 			name: "a refusal leads back, and is then passed over",
 			code: "refusal.ignored",
 			plant: func(w *drafter) {
-				last := newApproval("last")
+				last := NewApproval("last")
 				last.When, last.Ask.Answers[1].Then =
 					[]Test{{Of: "last", Is: []string{string(procedure.Object)}, Not: true}}, "again"
-				w.d.insert("pay", newWork("again"))
-				w.d.insert("pay", last)
+				Insert(w.d, "pay", NewWork("again"))
+				Insert(w.d, "pay", last)
 			},
 		},
 		{
 			name: "a refused change keeps its update",
 			code: "change.refused",
 			plant: func(w *drafter) {
-				approval := approveChange(addChange(w.d))
+				approval := ApproveChange(AddChange(w.d))
 				approval.Answers[1].Then = []string{"", "resumed"}[w.IntN(2)]
 				w.d.Stage("changed").Answers[0].Means = []Meaning{MeansDone, MeansConsent}[w.IntN(2)]
 			},
@@ -224,51 +223,5 @@ func TestProperty_EveryPlantedFaultOfMeaningIsRefused(t *testing.T) {
 			found := slicex.Map(Check(w.d).Flaws, func(f Flaw) string { return f.Code })
 			require.Contains(t, found, fault.code, "seed %d: %s", seed, fault.name)
 		}
-	}
-}
-
-// newApplication returns a resident's application with the single approval «review».
-func newApplication() *Definition {
-	d := Template("simple")
-	d.Template = ""
-	d.Public = true
-	d.Concerned = "community"
-	d.Form = append(
-		d.Form,
-		Field{Name: "community", Title: "社区", Type: procedure.FieldUnit, Level: procedure.Community},
-		Field{Name: "amount", Title: "金额", Type: procedure.FieldMoney},
-		Field{Name: "minor", Title: "未成年人", Type: procedure.FieldYes},
-	)
-	return d
-}
-
-func newApproval(name string) Line {
-	l := Template("simple").Order[0]
-	l.Name, l.Ask.Title = name, name
-	return l
-}
-
-func newWork(name string) Line {
-	l := newApproval(name)
-	l.Ask.Answers = []Answer{{Answer: "done", Label: "已办好", Means: MeansDone}}
-	return l
-}
-
-func newPayment(name string) Line {
-	l := newWork(name)
-	l.Ask.Answers[0].Pays = true
-	return l
-}
-
-func newDisplay(name string) Line {
-	return Line{
-		Name: name,
-		Show: &Notice{
-			Title:   "公示",
-			Text:    "{matter}",
-			For:     &Period{N: 7, Unit: calendar.Day},
-			Basis:   own,
-			Hearing: &Hearing{Who: Who{Role: procedure.StreetOffice, At: "streets"}, Refuses: "rejected"},
-		},
 	}
 }

@@ -13,67 +13,30 @@ import (
 	"gongzhi/rules"
 )
 
-// undeclared returns d as an earlier format has it: without meanings, waivers and declared payments.
-func undeclared(d *Definition) *Definition {
-	d = d.Expand()
-	d.Appeal = ""
-	for _, l := range d.Lines() {
-		l.Nonbinding, l.Unapproved = "", ""
-		if l.Show != nil && l.namesDecider() {
-			l.Show.Signed = ""
-		}
-		if l.Issue != nil && l.namesDecider() {
-			l.Issue = &Issue{Title: l.Issue.Title, Text: "特此告知。", Signed: "{case.host}"}
-		}
-		if l.Ask != nil {
-			l.Ask.Payment = nil
-		}
-		for i := range d.meaningsOf(*l) {
-			l.Ask.Answers[i].Means, l.Ask.Answers[i].Overrules = "", false
-		}
-	}
-
-	return d
-}
-
 // splitAt2000 gives amounts below 2,000 yuan to one approval, and those above to another.
 func splitAt2000(d *Definition) {
-	limit, large := int64(200_000), newApproval("large")
+	limit, large := int64(200_000), NewApproval("large")
 	d.Line("review").When, large.When = []Test{
 		{Of: "amount", AtLeast: &limit, Not: true},
 	}, []Test{{Of: "amount", MoreThan: &limit}}
-	d.insert("done", large)
+	Insert(d, "done", large)
 }
 
 func refusalGoesOn(d *Definition) {
-	d.insert("done", newApproval("second"))
+	Insert(d, "done", NewApproval("second"))
 	d.Stage("review").Answers[1].Then = ""
 }
 
 // besideRefusal adds the line l in one lane. In the other a refusal is told, and then ends the case.
 func besideRefusal(d *Definition, l Line) {
-	right, tell := newApproval("right"), newWork("tell")
+	right, tell := NewApproval("right"), NewWork("tell")
 	right.Ask.Answers[1].Then, tell.Ask.Answers[0].Then = "", "rejected"
 	tell.When = []Test{{Of: "right", Is: []string{"object"}}}
-	lanes := []Lane{{[]Line{newWork("left"), l}}, {[]Line{right, tell}}}
+	lanes := []Lane{{[]Line{NewWork("left"), l}}, {[]Line{right, tell}}}
 	if l.End != nil {
 		lanes[0].Do[1].When = []Test{{Of: "minor", Is: []string{Yes}}}
 	}
-	d.insert("done", Line{Name: "both", Side: lanes})
-}
-
-// grantTime lets a stage of its own clock give itself more time.
-func grantTime(d *Definition, stage string) {
-	d.Clocks = []Clock{{Name: "total", Title: "总时限", Within: []Period{{N: 30, Unit: calendar.Day}}, Basis: own}}
-	d.insert(d.Order[0].Name, Line{Name: "begin", Clock: &Act{Do: Start, Clock: "total"}})
-	s := d.Stage(stage)
-	s.Answers = append(s.Answers, Answer{
-		Answer: "longer",
-		Label:  "同意延期",
-		Means:  MeansConsent,
-		Then:   stage,
-		Clocks: []Act{{Do: Extend, Clock: "total", By: &Period{N: 5, Unit: calendar.Day}}},
-	})
+	Insert(d, "done", Line{Name: "both", Side: lanes})
 }
 
 func TestAnEndMustFitTheAnswers(t *testing.T) {
@@ -81,7 +44,7 @@ func TestAnEndMustFitTheAnswers(t *testing.T) {
 	monthly := func(do ...Line) Line {
 		return Line{
 			Name:  "monthly",
-			Every: &Every{Period: Period{N: 1, Unit: calendar.Month}, Times: 3, Basis: own, Do: do},
+			Every: &Every{Period: Period{N: 1, Unit: calendar.Month}, Times: 3, Basis: Own, Do: do},
 		}
 	}
 	for name, test := range map[string]struct {
@@ -94,7 +57,7 @@ func TestAnEndMustFitTheAnswers(t *testing.T) {
 			nil,
 		},
 		"a phase without consent": {
-			func(d *Definition) { d.insert("review", Line{Name: "running", Phase: "执行"}) },
+			func(d *Definition) { Insert(d, "review", Line{Name: "running", Phase: "执行"}) },
 			[]string{"consent.missing running"},
 		},
 		"a later consent lifts nothing": {refusalGoesOn, []string{"refusal.ignored review"}},
@@ -109,7 +72,7 @@ func TestAnEndMustFitTheAnswers(t *testing.T) {
 		"or a condition tests it": {
 			func(d *Definition) {
 				refusalGoesOn(d)
-				d.insert("done", Line{
+				Insert(d, "done", Line{
 					Name: "refused",
 					When: []Test{{Of: "review", Is: []string{"object"}}},
 					Go:   "rejected",
@@ -119,16 +82,16 @@ func TestAnEndMustFitTheAnswers(t *testing.T) {
 		},
 		"a refusal that leads back is decided anew": {
 			func(d *Definition) {
-				d.insert("done", newApproval("second"))
+				Insert(d, "done", NewApproval("second"))
 				d.Stage("second").Answers[1].Then = "review"
 			},
 			nil,
 		},
 		"a lane leaves while another has refused": {
 			func(d *Definition) {
-				left, right := newApproval("left"), newWork("right")
+				left, right := NewApproval("left"), NewWork("right")
 				left.Ask.Answers[1].Then, right.Ask.Answers[0].Then = "", "done"
-				d.insert("done", Line{Name: "both", Side: []Lane{{[]Line{left}}, {[]Line{right}}}})
+				Insert(d, "done", Line{Name: "both", Side: []Lane{{[]Line{left}}, {[]Line{right}}}})
 			},
 			[]string{"refusal.ignored left"},
 		},
@@ -139,13 +102,13 @@ func TestAnEndMustFitTheAnswers(t *testing.T) {
 			[]string{"refusal.ignored right"},
 		},
 		"a lane pays while another has refused": {
-			func(d *Definition) { besideRefusal(d, newPayment("pay")) },
+			func(d *Definition) { besideRefusal(d, NewPayment("pay")) },
 			[]string{"refusal.ignored right"},
 		},
-		"a lane works while another has refused": {func(d *Definition) { besideRefusal(d, newWork("work")) }, nil},
+		"a lane works while another has refused": {func(d *Definition) { besideRefusal(d, NewWork("work")) }, nil},
 		"consent to more time approves nothing": {
 			func(d *Definition) {
-				longer := newApproval("longer")
+				longer := NewApproval("longer")
 				longer.Ask.Answers[0].Then, longer.Ask.Answers[1].Then = Back, Back
 				s := d.Stage("review")
 				s.Answers[0].Means = MeansDone
@@ -164,14 +127,14 @@ func TestAnEndMustFitTheAnswers(t *testing.T) {
 		"a refusal beside an answer that grants time": {
 			func(d *Definition) {
 				refusalGoesOn(d)
-				grantTime(d, "review")
+				GrantTime(d, "review")
 			},
 			[]string{"refusal.ignored review"},
 		},
 		"a failed vote is ignored": {
 			func(d *Definition) {
 				d.Public = false
-				d.insert("done", Line{Name: "vote", Open: &Open{Kind: "consent"}})
+				Insert(d, "done", Line{Name: "vote", Open: &Open{Kind: "consent"}})
 			},
 			[]string{"refusal.ignored vote"},
 		},
@@ -184,26 +147,26 @@ func TestAnEndMustFitTheAnswers(t *testing.T) {
 			},
 			[]string{"refusal.uncounted review"},
 		},
-		"a payment in each period": {func(d *Definition) { d.insert("done", monthly(newPayment("pay"))) }, nil},
+		"a payment in each period": {func(d *Definition) { Insert(d, "done", monthly(NewPayment("pay"))) }, nil},
 		"twice in one period": {
 			func(d *Definition) {
-				d.insert("done", monthly(newPayment("pay"), newWork("check")))
+				Insert(d, "done", monthly(NewPayment("pay"), NewWork("check")))
 				d.Stage("check").Back = []string{"pay"}
 			},
 			[]string{"pays.twice pay"},
 		},
 		"a letter gives consent as its reason": {
 			func(d *Definition) {
-				d.insert("done", newApproval("second"))
-				d.insert("rejected", Line{Name: "letter", Issue: &Issue{Title: "告知书", Text: "理由：{review.opinion}"}})
+				Insert(d, "done", NewApproval("second"))
+				Insert(d, "rejected", Line{Name: "letter", Issue: &Issue{Title: "告知书", Text: "理由：{review.opinion}"}})
 				d.Stage("review").Answers[1].Then, d.Stage("second").Answers[1].Then = "letter", "letter"
 			},
 			[]string{"text.reason letter"},
 		},
 	} {
-		d := newApplication()
+		d := NewApplication()
 		test.change(d)
-		require.Equal(t, test.flaws, codes(Check(d).Flaws), name)
+		require.Equal(t, test.flaws, Codes(Check(d).Flaws), name)
 	}
 }
 
@@ -217,24 +180,24 @@ func TestAnEarlierFormatIsPublishedWithAWarning(t *testing.T) {
 			refusalGoesOn(d)
 		},
 	} {
-		d := newApplication()
+		d := NewApplication()
 		change(d)
-		d = undeclared(d)
-		require.Less(t, d.storedFormat(), meaningsFormat)
+		d = Undeclared(d)
+		require.Less(t, d.storedFormat(), MeaningsFormat)
 		require.Empty(t, Check(d).Flaws, doubt)
-		require.Contains(t, codes(Doubts(d)), doubt)
+		require.Contains(t, Codes(Doubts(d)), doubt)
 	}
 }
 
 func TestAnEarlierCopyOfATemplateTakesItsMeanings(t *testing.T) {
 	t.Parallel()
 	for _, name := range []string{"transfer", "membership", "major", "deliberation"} {
-		d := undeclared(Template(name))
+		d := Undeclared(Template(name))
 		require.Empty(t, Doubts(d), name)
 		first := findFirst(d.Order, func(l Line) bool { return l.Ask != nil })
 		first.Ask.Answers[0].Means = Template(name).Stage(first.Name).Answers[0].Means
 		d.DeclareMeanings()
-		require.False(t, d.hasAnswer(func(a Answer) bool { return a.Means == "" }), name)
+		require.False(t, d.HasAnswer(func(a Answer) bool { return a.Means == "" }), name)
 		require.Empty(t, Check(d).Flaws, name)
 	}
 }
@@ -242,8 +205,8 @@ func TestAnEarlierCopyOfATemplateTakesItsMeanings(t *testing.T) {
 func TestAnUnsignedNoticeKeepsItsSignerWhenMeaningsAreDeclared(t *testing.T) {
 	t.Parallel()
 	for format, signed := range map[int]string{2: "{case.host}", 6: ""} {
-		d := newApplication()
-		d.insert("done", newDisplay("shown"))
+		d := NewApplication()
+		Insert(d, "done", NewDisplay("shown"))
 		d.Format, d.Stage("review").Answers[0].Means = format, ""
 		d.DeclareMeanings()
 		require.Equal(t, signed, d.Line("shown").Show.Signed, format)
@@ -259,17 +222,17 @@ func TestSmallConstructsNeedMeanings(t *testing.T) {
 		},
 		"a choice names a row": {Enter: &Entry{Register: "登记", Fields: []string{"sort"}}},
 	} {
-		d := undeclared(Template("simple"))
+		d := Undeclared(Template("simple"))
 		d.Form = append(d.Form, Field{Name: "sort", Type: procedure.FieldChoice})
-		require.False(t, d.needsMeanings())
-		d.insert("done", l)
-		require.True(t, d.needsMeanings(), name)
+		require.False(t, d.NeedsMeanings())
+		Insert(d, "done", l)
+		require.True(t, d.NeedsMeanings(), name)
 	}
 }
 
 func TestAFileOfFormat6DeclaresEveryMeaning(t *testing.T) {
 	t.Parallel()
-	file, err := Template("simple").File()
+	file, err := Write(Template("simple"))
 	require.NoError(t, err)
 	_, err = Read([]byte(strings.Replace(string(file), "means: refusal, ", "", 1)))
 	require.ErrorContains(t, err, "「不同意」缺少 means")
@@ -280,11 +243,11 @@ func TestAFileOfFormat6DeclaresEveryMeaning(t *testing.T) {
 
 func TestALabelAgainstItsMeaningIsWarnedOf(t *testing.T) {
 	t.Parallel()
-	d := newApplication()
+	d := NewApplication()
 	d.Line("rejected").End.Letter = &ClosingLetter{}
 	d.Stage("review").Answers[0].Label = "不批准"
 	require.Equal(t, []string{"answer.label review"},
-		codes(d.Warnings(func(procedure.Seat) (int, int) { return 1, 0 })))
+		Codes(Warnings(d, func(procedure.Seat) (int, int) { return 1, 0 })))
 }
 
 func TestTheFilerNeverGivesTheOnlyConsent(t *testing.T) {
@@ -294,45 +257,25 @@ func TestTheFilerNeverGivesTheOnlyConsent(t *testing.T) {
 		when    []Test
 		recused bool
 	}{
-		"an approval always follows": {newApproval("second"), nil, false},
-		"it may be passed over":      {newApproval("second"), []Test{{Of: "minor", Is: []string{Yes}}}, true},
-		"only work follows":          {newWork("second"), nil, true},
+		"an approval always follows": {NewApproval("second"), nil, false},
+		"it may be passed over":      {NewApproval("second"), []Test{{Of: "minor", Is: []string{Yes}}}, true},
+		"only work follows":          {NewWork("second"), nil, true},
 	} {
-		d := newApplication()
+		d := NewApplication()
 		d.Public, d.Starts = false, []procedure.Role{procedure.StreetParty, procedure.StreetOffice}
 		c.next.When, c.next.Ask.Who.Role = c.when, procedure.StreetHead
-		d.insert("done", c.next)
+		Insert(d, "done", c.next)
 		p := d.Procedure()
 		require.Equal(t, c.recused, p.ExcludesApplicant(p.Stages[0], procedure.StreetOffice), name)
 		require.Empty(t, Check(d).Flaws, name)
-		require.Equal(t, c.recused, len(Doubts(undeclared(d))) > 0, name)
+		require.Equal(t, c.recused, len(Doubts(Undeclared(d))) > 0, name)
 	}
-}
-
-func TestADisplayThatIsPassedOverTakesItsObjectionsAlong(t *testing.T) {
-	t.Parallel()
-	d := Template("subsistence")
-	d.Line("posted").When = []Test{{Of: "kin", Is: []string{Yes}}}
-	list := d.Expand().Order
-	w, _ := Walk{At: lineIndex(list, "posted")}.Next(list, Result{})
-	w, _ = w.Next(list, Result{Go: list[w.At].Go})
-	require.Equal(t, "visit", list[w.At].Name)
-
-	d.Line("posted").Show.Signed = "街道"
-	for _, l := range d.Lines() {
-		for i := range d.meaningsOf(*l) {
-			l.Ask.Answers[i].Means = ""
-		}
-	}
-	c := &checker{d: d}
-	c.checkList(d.Order, listContext{tasks: 1})
-	require.Contains(t, codes(c.warnings), "objections.skipped posted")
 }
 
 func TestADocumentNamesWhoHasDecided(t *testing.T) {
 	t.Parallel()
-	d := newApplication()
-	d.insert("review", newApproval("first"))
+	d := NewApplication()
+	Insert(d, "review", NewApproval("first"))
 	d.Stage("first").Who = Who{Role: procedure.CommunityDirector, At: "communities"}
 	d.Line("done").End.Letter, d.Line("rejected").End.Letter = &ClosingLetter{}, &ClosingLetter{}
 	d = d.Expand()
@@ -354,7 +297,7 @@ func TestADocumentNamesWhoHasDecided(t *testing.T) {
 	d.Appeal = "不服的，可以请求复查。"
 	require.Contains(t, letter("rejected", "agree", "object").Text, "理由：{review.opinion}\n不服的，可以请求复查。")
 
-	grantTime(d, "review")
+	GrantTime(d, "review")
 	require.Equal(t, "{review.unit}", letter("rejected", "agree", "object").Signed, "although it can grant time too")
 
 	d.Line("first").Nonbinding, d.Stage("first").Answers[1].Then = "供参考", ""
@@ -370,10 +313,10 @@ func TestACorrectedApplicationIsApprovedAgain(t *testing.T) {
 		then   string
 	}{
 		"by the first who has consented": {func(*Definition) {}, "review"},
-		"work is not repeated":           {func(d *Definition) { d.insert("review", newWork("sort")) }, "review"},
+		"work is not repeated":           {func(d *Definition) { Insert(d, "review", NewWork("sort")) }, "review"},
 		"unless it may pass him over": {
 			func(d *Definition) {
-				d.insert("review", newWork("sort"))
+				Insert(d, "review", NewWork("sort"))
 				d.Stage("sort").Answers = append(d.Stage("sort").Answers, Answer{
 					Answer: "direct",
 					Label:  "直送",
@@ -385,21 +328,21 @@ func TestACorrectedApplicationIsApprovedAgain(t *testing.T) {
 		},
 		"a payment is not repeated": {
 			func(d *Definition) {
-				pay := newPayment("pay")
+				pay := NewPayment("pay")
 				// a corrected amount leads back before it
 				pay.When = []Test{{Of: "pay", Is: []string{"done"}, Not: true}}
-				d.insert("second", pay)
+				Insert(d, "second", pay)
 			},
 			"second",
 		},
 		"the definition says where": {func(d *Definition) { d.Stage("second").Supplement.Then = "second" }, "second"},
 	} {
-		d := newApplication()
-		d.insert("done", newApproval("second"))
+		d := NewApplication()
+		Insert(d, "done", NewApproval("second"))
 		d.Stage("second").Supplement = &Supplement{}
 		c.change(d)
 		require.Empty(t, Check(d).Flaws, name)
-		require.Equal(t, c.then, d.Expand().Stage("second" + supplySuffix).Answers[0].Then, name)
+		require.Equal(t, c.then, d.Expand().Stage("second" + SupplySuffix).Answers[0].Then, name)
 	}
 }
 
@@ -425,26 +368,26 @@ func TestARefusalWithAlternativeLettersSaysThatItEndsTheCase(t *testing.T) {
 func TestAConfinedCaseIsNotCopiedWithoutAWarning(t *testing.T) {
 	t.Parallel()
 	for _, confined := range []bool{false, true} {
-		d := newApplication()
+		d := NewApplication()
 		d.Public, d.Confined = false, confined
-		d.insert("done", Line{
+		Insert(d, "done", Line{
 			Name:  "row",
 			Enter: &Entry{Register: "登记", Fields: []string{"matter"}, Readers: procedure.ReadersDistrict},
 		})
-		found := d.Warnings(func(procedure.Seat) (int, int) { return 1, 0 })
-		_, linked := d.CheckOpen(Line{Name: "child", Open: &Open{Kind: "simple"}}, Template("simple").Procedure())
-		require.Equal(t, confined, slices.Contains(codes(found), "register.unconfined row"))
-		require.Equal(t, confined, slices.Contains(codes(linked), "open.unconfined child"))
+		found := Warnings(d, func(procedure.Seat) (int, int) { return 1, 0 })
+		_, linked := CheckOpen(d, Line{Name: "child", Open: &Open{Kind: "simple"}}, Template("simple").Procedure())
+		require.Equal(t, confined, slices.Contains(Codes(found), "register.unconfined row"))
+		require.Equal(t, confined, slices.Contains(Codes(linked), "open.unconfined child"))
 	}
 }
 
 func TestSilenceAsConsentIsDoubtedWhereMoneyIsPaid(t *testing.T) {
 	t.Parallel()
-	d := newApplication()
+	d := NewApplication()
 	d.Stage("review").Coauthor = true
-	warnings := func() []string { return codes(d.Warnings(func(procedure.Seat) (int, int) { return 1, 0 })) }
+	warnings := func() []string { return Codes(Warnings(d, func(procedure.Seat) (int, int) { return 1, 0 })) }
 	require.NotContains(t, warnings(), "silence.coauthor review")
-	d.insert("done", newPayment("pay"))
+	Insert(d, "done", NewPayment("pay"))
 	require.Contains(t, warnings(), "silence.coauthor review")
 }
 
@@ -455,26 +398,26 @@ func TestShorthandsAreCheckedWhereTheyAreWritten(t *testing.T) {
 			d.Stage("review").Supplement.Within = []Period{{Unit: calendar.Day}}
 		},
 		"supplement review":   func(d *Definition) { d.Stage("review").Supplement.Then = "done" },
-		"order.open_end last": func(d *Definition) { d.Order = append(d.Order, newWork("last")) },
+		"order.open_end last": func(d *Definition) { d.Order = append(d.Order, NewWork("last")) },
 		"text.unknown done":   func(d *Definition) { d.Line("done").End.Letter = &ClosingLetter{Text: "{nothing}"} },
 		"seat.nobody shown":   func(d *Definition) { d.Line("shown").Show.Hearing.Who.At = "communities" },
 	} {
-		d := newApplication()
+		d := NewApplication()
 		d.Stage("review").Supplement = &Supplement{}
-		d.insert("done", newDisplay("shown"))
+		Insert(d, "done", NewDisplay("shown"))
 		written := string(d.Text())
 		require.Empty(t, Check(d).Flaws)
 		require.JSONEq(t, written, string(d.Text()), "the check leaves the definition as it was written")
 		change(d)
-		require.Equal(t, []string{flaw}, codes(Check(d).Flaws))
+		require.Equal(t, []string{flaw}, Codes(Check(d).Flaws))
 	}
 }
 
 func TestAnUpheldObjectionLeadsThroughTheLetterOfRefusal(t *testing.T) {
 	t.Parallel()
-	d := newApplication()
+	d := NewApplication()
 	hearing := &Hearing{Who: d.Above, Refuses: "rejected"}
-	d.insert("done", Line{Name: "shown", Show: &Notice{Title: "公示", Hearing: hearing}})
+	Insert(d, "done", Line{Name: "shown", Show: &Notice{Title: "公示", Hearing: hearing}})
 	d.Line("rejected").End.Letter = &ClosingLetter{}
 	d = d.Expand()
 

@@ -105,7 +105,7 @@ func (m *migrator) checkCase(form Refit) {
 		m.refuse("%s", form.Refusal)
 	case at.Filer == procedure.Resident && !m.next.Public:
 		m.refuse("新版不再受理居民提交的申请")
-	case m.old.isFiledIn(at.Filer) && !m.next.isFiledIn(at.Filer):
+	case m.old.IsFiledIn(at.Filer) && !m.next.IsFiledIn(at.Filer):
 		m.refuse("新版不再由%s发起", at.Filer.Title())
 	case !slices.Equal(at.Facts.Communities, form.Facts.Communities):
 		m.refuse("按新版，本办件涉及的社区将发生变化")
@@ -132,7 +132,7 @@ func (m *migrator) checkCase(form Refit) {
 func (m *migrator) requireFields(stage string) {
 	for _, f := range m.next.Form {
 		switch missing := slices.Contains(m.missing, f.Name); {
-		case f.At != stage || (!missing && m.old.Field(f.Name) != nil) || !m.next.mentions(f.Name):
+		case f.At != stage || (!missing && m.old.Field(f.Name) != nil) || !mentions(m.next, f.Name):
 		case !missing:
 			m.addNote("本办件未填写新增的「%s」，按空值办理", f.Title)
 		case f.Computed != nil:
@@ -145,10 +145,10 @@ func (m *migrator) requireFields(stage string) {
 
 // mentions reports whether d refers to a field outside the case title. It searches d's JSON, so it finds
 // future constructs too.
-func (d *Definition) mentions(field string) bool {
+func mentions(d *Definition, field string) bool {
 	rest := *d
 	rest.Title, rest.Form = "", slices.DeleteFunc(slices.Clone(d.Form), func(f Field) bool { return f.Name == field })
-	text := strings.ReplaceAll(string(mustMarshal(rest)), `"`+field+`":`, "")
+	text := strings.ReplaceAll(string(MustMarshal(rest)), `"`+field+`":`, "")
 	text = strings.ReplaceAll(text, `"type":"`+field+`"`, "")
 	return strings.Contains(text, `"`+field+`"`) || strings.Contains(text, "{"+field+"}")
 }
@@ -176,7 +176,7 @@ func (m *migrator) planClockChanges(before map[string]Verb) {
 			if old.Until != next.Until {
 				m.addNote("新版修改了「%s」的截止日期，本办件已起算，期限不变", next.Title)
 			}
-			if old.Lapses == "" && next.Lapses != "" && !m.at.isOverdue(running) {
+			if old.Lapses == "" && next.Lapses != "" && !isOverdue(m.at, running) {
 				m.addNote("「%s」到期仍未完成的，本办件失效", next.Title)
 			}
 		}
@@ -195,7 +195,7 @@ func (m *migrator) extendClock(k *RunningClock, title string, old, next Period) 
 		return
 	}
 	has := k.Deadline.Rule.Period
-	if next.Unit != has.Unit || next.N <= has.N || m.at.isOverdue(k) {
+	if next.Unit != has.Unit || next.N <= has.N || isOverdue(m.at, k) {
 		m.addNote("「%s」在新版中为 %s，本办件已起算，期限不变", title, next.Length())
 		return
 	}
@@ -253,4 +253,8 @@ func CleanupOf(rows []procedure.Registered, versions []*Definition) procedure.Cl
 	}
 
 	return versions[0].Cleanup(entered)
+}
+
+func isOverdue(p Position, k *RunningClock) bool {
+	return k != nil && !k.Held && !p.Now.Before(k.Deadline.Due)
 }

@@ -13,7 +13,7 @@ import (
 
 // versioned is a definition with the given lines before its end.
 func versioned(lines ...Line) *Definition {
-	d := withFields(Field{Name: "cost", Type: procedure.FieldMoney})
+	d := WithFields(Field{Name: "cost", Type: procedure.FieldMoney})
 	d.Order = append(lines, Line{Name: "done", End: &End{State: procedure.Completed, Text: "办结"}})
 	return d
 }
@@ -21,7 +21,7 @@ func versioned(lines ...Line) *Definition {
 // changed returns a deep copy of a definition with a change.
 func changed(t *testing.T, d *Definition, change func(*Definition)) *Definition {
 	var next Definition
-	require.NoError(t, json.Unmarshal(mustMarshal(d), &next))
+	require.NoError(t, json.Unmarshal(MustMarshal(d), &next))
 	change(&next)
 	return &next
 }
@@ -33,9 +33,9 @@ func standing(d *Definition, form Values, results ...Result) Position {
 		line, r := d.Order[track.Walk.At], Result{}
 		carried := form.With(track.Walk.Known...).Hold(line.When)
 		track.Reach(line.Name, carried)
-		if carried && !line.isIncidental() {
+		if carried && !isIncidental(line) {
 			if len(results) == 0 {
-				return Position{Now: friday, Filer: d.Starts[0], Facts: Facts{Values: form}, Track: track}
+				return Position{Now: Friday, Filer: d.Starts[0], Facts: Facts{Values: form}, Track: track}
 			}
 			r, results = results[0], results[1:]
 		}
@@ -51,26 +51,26 @@ func onlyIf(l Line, tests ...Test) Line {
 func TestMigrate(t *testing.T) {
 	t.Parallel()
 	week := func() *Period { return &Period{N: 7, Unit: calendar.Day} }
-	shown := Line{Name: "shown", Show: &Notice{Title: "公示", Text: "正文", For: week(), Basis: own}}
-	open := Line{Name: "shown", Show: &Notice{Title: "公示", Text: "正文", For: week(), Basis: own, Objections: "probe"}}
-	wait := Line{Name: "pause", Wait: &Wait{Title: "等候", For: week(), Basis: own}}
-	vote := Line{Name: "vote", Open: &Open{Kind: voteKind, Who: &Who{Role: procedure.Hotline, At: "district"}}}
+	shown := Line{Name: "shown", Show: &Notice{Title: "公示", Text: "正文", For: week(), Basis: Own}}
+	open := Line{Name: "shown", Show: &Notice{Title: "公示", Text: "正文", For: week(), Basis: Own, Objections: "probe"}}
+	wait := Line{Name: "pause", Wait: &Wait{Title: "等候", For: week(), Basis: Own}}
+	vote := Line{Name: "vote", Open: &Open{Kind: VoteKind, Who: &Who{Role: procedure.Hotline, At: "district"}}}
 	poll := Line{Name: "poll", Open: &Open{Kind: electionKind}}
 	figures := procedure.VoteResult{All: 100, Cast: 90, Agreed: 60, Seated: 5}
 	agreed := Result{Answer: procedure.Agree}
 	voted := Result{Answer: "completed", Learnt: vote.Figures(figures, "")}
 	elected := Result{Answer: "completed", Learnt: poll.Figures(figures, "")}
 	same := func(*Definition) {}
-	add := func(before string, l Line) func(*Definition) { return func(d *Definition) { d.insert(before, l) } }
+	add := func(before string, l Line) func(*Definition) { return func(d *Definition) { Insert(d, before, l) } }
 
 	drop := func(name string) func(*Definition) {
 		return func(d *Definition) {
-			d.Order = slices.Delete(d.Order, lineIndex(d.Order, name), lineIndex(d.Order, name)+1)
+			d.Order = slices.Delete(d.Order, LineIndex(d.Order, name), LineIndex(d.Order, name)+1)
 		}
 	}
 
 	winners := func(d *Definition) { d.Line("done").End.Text = "{poll.winners}" }
-	twoLines := []Line{ask("a"), ask("b")}
+	twoLines := []Line{Ask("a"), Ask("b")}
 	for name, test := range map[string]struct {
 		lines         []Line
 		passed        []Result
@@ -80,23 +80,23 @@ func TestMigrate(t *testing.T) {
 		again         bool
 	}{
 		"the same version":  {lines: twoLines, passed: []Result{agreed}, change: same, at: "b"},
-		"an approval ahead": {lines: twoLines, passed: []Result{agreed}, change: add("done", ask("x")), at: "b"},
+		"an approval ahead": {lines: twoLines, passed: []Result{agreed}, change: add("done", Ask("x")), at: "b"},
 		"an approval behind": {
 			lines:   twoLines,
 			passed:  []Result{agreed},
-			change:  add("b", ask("x")),
+			change:  add("b", Ask("x")),
 			refusal: "须先经过「x」",
 		},
 		"one behind for this sum": {
 			lines:   twoLines,
 			passed:  []Result{agreed},
-			change:  add("b", onlyIf(ask("x"), reaches("cost", 500))),
+			change:  add("b", onlyIf(Ask("x"), Reaches("cost", 500))),
 			refusal: "须先经过「x」",
 		},
 		"one behind for larger sums": {
 			lines:  twoLines,
 			passed: []Result{agreed},
-			change: add("b", onlyIf(ask("x"), reaches("cost", 501))),
+			change: add("b", onlyIf(Ask("x"), Reaches("cost", 501))),
 			at:     "b",
 		},
 		"a passed stage is removed":  {lines: twoLines, passed: []Result{agreed}, change: drop("a"), at: "b"},
@@ -117,7 +117,7 @@ func TestMigrate(t *testing.T) {
 			lines:   twoLines,
 			passed:  []Result{agreed},
 			refusal: "不经过当前的",
-			change:  func(d *Definition) { d.Line("b").When = []Test{reaches("cost", 501)} },
+			change:  func(d *Definition) { d.Line("b").When = []Test{Reaches("cost", 501)} },
 		},
 		"the given answer is gone": {
 			lines:   twoLines,
@@ -158,66 +158,66 @@ func TestMigrate(t *testing.T) {
 			refusal: "须先经过",
 		},
 		"a running display is longer": {
-			lines:  []Line{shown, ask("b")},
+			lines:  []Line{shown, Ask("b")},
 			at:     "shown",
 			note:   "起止日期不变",
 			change: func(d *Definition) { d.Line("shown").Show.For.N = 10 },
 		},
 		"a running display takes objections": {
-			lines:   []Line{shown, ask("probe")},
+			lines:   []Line{shown, Ask("probe")},
 			refusal: "新版修改了该步骤",
 			change:  func(d *Definition) { d.Line("shown").Show.Objections = "probe" },
 		},
 		"a display without objections": {
-			lines:  []Line{open, ask("probe"), ask("b")},
+			lines:  []Line{open, Ask("probe"), Ask("b")},
 			passed: []Result{{Answer: Unopposed}},
 			change: same,
 			at:     "b",
 		},
 		"objections are investigated": {
-			lines:  []Line{open, ask("probe"), ask("b")},
+			lines:  []Line{open, Ask("probe"), Ask("b")},
 			passed: []Result{{Answer: Opposed}},
 			change: same,
 			at:     "probe",
 		},
 		"objections were investigated": {
-			lines:  []Line{open, ask("probe"), ask("b")},
+			lines:  []Line{open, Ask("probe"), Ask("b")},
 			passed: []Result{{Answer: Opposed}, agreed},
 			change: same,
 			at:     "b",
 		},
 		"a wait has another number": {
-			lines:  []Line{wait, ask("b")},
+			lines:  []Line{wait, Ask("b")},
 			change: func(d *Definition) { d.Order[0].Name = "line2" },
 			at:     "line2",
 		},
-		"a running wait is removed": {lines: []Line{wait, ask("b")}, change: drop("pause"), refusal: "新版已删除该步骤"},
+		"a running wait is removed": {lines: []Line{wait, Ask("b")}, change: drop("pause"), refusal: "新版已删除该步骤"},
 
-		"a running vote": {lines: []Line{vote, ask("b")}, change: add("b", ask("x")), at: "vote"},
+		"a running vote": {lines: []Line{vote, Ask("b")}, change: add("b", Ask("x")), at: "vote"},
 		"a running vote has another rule": {
-			lines:   []Line{vote, ask("b")},
+			lines:   []Line{vote, Ask("b")},
 			refusal: "新版修改了该步骤",
 			change:  func(d *Definition) { d.Line("vote").Open.Set = map[string]any{"rule": "other"} },
 		},
 		"the figures need an approval": {
-			lines:   []Line{vote, ask("b")},
+			lines:   []Line{vote, Ask("b")},
 			passed:  []Result{voted},
 			refusal: "须先经过「x」",
-			change:  add("b", onlyIf(ask("x"), reaches("vote.agreed", 60))),
+			change:  add("b", onlyIf(Ask("x"), Reaches("vote.agreed", 60))),
 		},
 		"the figures need none": {
-			lines:  []Line{vote, ask("b")},
+			lines:  []Line{vote, Ask("b")},
 			passed: []Result{voted},
 			at:     "b",
-			change: add("b", onlyIf(ask("x"), not(reaches("vote.agreed", 60)))),
+			change: add("b", onlyIf(Ask("x"), Not(Reaches("vote.agreed", 60)))),
 		},
 		"winners that were not read": {
-			lines:   []Line{poll, ask("b")},
+			lines:   []Line{poll, Ask("b")},
 			passed:  []Result{elected},
 			change:  winners,
 			refusal: "当时未记录",
 		},
-		"winners to come": {lines: []Line{poll, ask("b")}, change: winners, at: "poll"},
+		"winners to come": {lines: []Line{poll, Ask("b")}, change: winners, at: "poll"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -233,14 +233,14 @@ func TestMigrate(t *testing.T) {
 			require.Equal(t, test.at, next.Order[m.Track.Walk.At].Name)
 			require.Equal(t, test.again, m.Track.Again)
 			require.Equal(t, test.note == "", len(m.Notes) == 0, m.Notes)
-			require.Contains(t, string(mustMarshal(m.Notes)), test.note)
+			require.Contains(t, string(MustMarshal(m.Notes)), test.note)
 		})
 	}
 }
 
 func TestAMigrationOnlyExtendsADeadline(t *testing.T) {
 	t.Parallel()
-	cal, old := calendar.Official(), versioned(ask("a"))
+	cal, old := calendar.Official(), versioned(Ask("a"))
 	old.Stage("a").Within, old.Stage("a").Undated = []Period{{N: 5, Unit: calendar.Workday}}, ""
 
 	for _, c := range []struct {
@@ -254,7 +254,7 @@ func TestAMigrationOnlyExtendsADeadline(t *testing.T) {
 		{next: Period{N: 20, Unit: calendar.Workday}, daysAgo: 14, want: "2026-11-13"},
 	} {
 		at := standing(old, nil)
-		deadline, err := cal.Deadline(friday.AddDate(0, 0, -c.daysAgo),
+		deadline, err := cal.Deadline(Friday.AddDate(0, 0, -c.daysAgo),
 			calendar.Within(old.Stage("a").Within[0].Length()), nil)
 		require.NoError(t, err)
 		at.Track.Asking, at.Clocks = &Asking{Clock: "a#1"}, []RunningClock{{Name: "a#1", Deadline: deadline}}
@@ -268,7 +268,7 @@ func TestAMigrationOnlyExtendsADeadline(t *testing.T) {
 func TestMigrateChecksTheForm(t *testing.T) {
 	t.Parallel()
 	const money = procedure.FieldMoney
-	old := versioned(ask("a"), ask("b"))
+	old := versioned(Ask("a"), Ask("b"))
 	old.Form = append(old.Form, Field{Name: "phone", Title: "电话", Type: procedure.FieldPhone, Only: []string{"a"}},
 		Field{Name: "sort", Title: "类别", Type: procedure.FieldChoice, Choices: []Choice{{Title: "甲"}, {Title: "乙"}}},
 		Field{Name: "total", Title: "合计", Type: money, Computed: &Computed{Op: OpSum, Of: []string{"cost"}}},
@@ -282,7 +282,7 @@ func TestMigrateChecksTheForm(t *testing.T) {
 	read := func(f Field) func(*Definition) {
 		return func(d *Definition) {
 			unread(f)(d)
-			d.insert("done", onlyIf(ask("x"), reaches("extra", 100)))
+			Insert(d, "done", onlyIf(Ask("x"), Reaches("extra", 100)))
 		}
 	}
 
@@ -311,7 +311,7 @@ func TestMigrateChecksTheForm(t *testing.T) {
 			refusal: "自动计算的「新栏目」",
 			change: func(d *Definition) {
 				read(Field{Type: money, Computed: sum})(d)
-				d.Order = append(d.Order, ask("fix"))
+				d.Order = append(d.Order, Ask("fix"))
 				d.Stage("fix").Corrects = true
 			},
 		},
@@ -353,17 +353,17 @@ func TestMigrateChecksTheForm(t *testing.T) {
 			t.Parallel()
 			next := changed(t, old, test.change)
 			from, to := &Published{Definition: old}, &Published{Definition: next}
-			was, err := from.Refit(t.Context(), district{}, from, []byte(form), procedure.Filer{}, friday)
+			was, err := from.Refit(t.Context(), SampleDistrict{}, from, []byte(form), procedure.Filer{}, Friday)
 			require.NoError(t, err)
-			fit, err := to.Refit(t.Context(), district{}, from, []byte(form), procedure.Filer{}, friday)
+			fit, err := to.Refit(t.Context(), SampleDistrict{}, from, []byte(form), procedure.Filer{}, Friday)
 			require.NoError(t, err)
-			require.NotContains(t, string(mustMarshal(fit)), "13900000731")
+			require.NotContains(t, string(MustMarshal(fit)), "13900000731")
 			at := standing(old, was.Facts.Values, Result{Answer: procedure.Agree})
 			at.Facts = was.Facts
 			m := Migrate(old, next, at, fit)
 			require.Equal(t, test.refusal == "", m.Refusal == "", m.Refusal)
 			require.Contains(t, m.Refusal, test.refusal)
-			require.Contains(t, string(mustMarshal(m.Notes)), test.note)
+			require.Contains(t, string(MustMarshal(m.Notes)), test.note)
 		})
 	}
 }

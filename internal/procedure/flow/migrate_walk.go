@@ -38,7 +38,7 @@ func (m *migrator) migrateList(from, to []Line, t *Track, known Values) (*Track,
 
 	out := &Track{ID: t.ID, Own: t.Own}
 	for _, l := range from {
-		if l.connectionName() != "" && t.findDone(l.Name) != nil {
+		if l.ConnectionName() != "" && t.FindDone(l.Name) != nil {
 			m.checkSystem(l)
 		}
 	}
@@ -47,7 +47,7 @@ func (m *migrator) migrateList(from, to []Line, t *Track, known Values) (*Track,
 	target := -1
 	if t.ID != 0 {
 		current = &from[min(t.Walk.At, len(from)-1)]
-		if t.Walk.IsOver(from) || t.findDone(current.Name) == nil {
+		if t.Walk.IsOver(from) || t.FindDone(current.Name) == nil {
 			m.refuse("本办件正在流转，请稍后重试")
 		}
 		target = slices.IndexFunc(to, func(l Line) bool { return counterpartIndex(from, to, l) == t.Walk.At })
@@ -67,7 +67,7 @@ func (m *migrator) migrateList(from, to []Line, t *Track, known Values) (*Track,
 	case current == nil:
 		r.checkRepeats(to, len(to)-1)
 	case r.walk.IsOver(to) || !r.stillHolds(current.When, to[target].When, true):
-		m.refuse("按新版，本办件不经过当前的%s", m.old.displayName(current.Name))
+		m.refuse("按新版，本办件不经过当前的%s", m.old.DisplayName(current.Name))
 	default:
 		r.checkRepeats(to, target)
 		r.migrateCurrentLine(*current, to[target], out)
@@ -77,7 +77,7 @@ func (m *migrator) migrateList(from, to []Line, t *Track, known Values) (*Track,
 	out.Walk.Known = t.Walk.Known
 	for _, v := range t.Walk.Known {
 		if m.next.Field(v.Name) != nil && m.old.Field(v.Name) == nil {
-			m.refuse("新版字段%s的代码与已办理的环节重复", m.next.displayName(v.Name))
+			m.refuse("新版字段%s的代码与已办理的环节重复", m.next.DisplayName(v.Name))
 		}
 	}
 
@@ -88,10 +88,10 @@ func (m *migrator) migrateList(from, to []Line, t *Track, known Values) (*Track,
 // waits, and returns its index: the first stage on its path that the case has not passed. It refuses the migration if
 // anything else comes first.
 func (r *migrationWalk) findNextStage(removed Line, to []Line) int {
-	isUntouched := removed.Ask != nil && !removed.Ask.hasDetour() && len(cmp.Or(r.track.Asking, &Asking{}).Given) == 0
+	isUntouched := removed.Ask != nil && !removed.Ask.HasDetour() && len(cmp.Or(r.track.Asking, &Asking{}).Given) == 0
 	for isUntouched && r.Refusal == "" && !r.walk.IsOver(to) {
 		line := to[r.walk.At]
-		isPassed := slices.Contains(r.track.passedIndexes(), counterpartIndex(r.from, to, line))
+		isPassed := slices.Contains(r.track.PassedIndexes(), counterpartIndex(r.from, to, line))
 		if isPassed || line.Go != "" || !r.is.With(r.walk.Known...).Hold(line.When) {
 			r.replayLine(to)
 			continue
@@ -103,7 +103,7 @@ func (r *migrationWalk) findNextStage(removed Line, to []Line) int {
 		return r.walk.At
 	}
 
-	r.refuse("本办件当前处于%s，新版已删除该步骤，且无可继续办理的后续环节", r.old.displayName(removed.Name))
+	r.refuse("本办件当前处于%s，新版已删除该步骤，且无可继续办理的后续环节", r.old.DisplayName(removed.Name))
 	return -1
 }
 
@@ -111,7 +111,7 @@ func (r *migrationWalk) findNextStage(removed Line, to []Line) int {
 // alike under both versions, it returns held, the result that they had when the case passed them, because values may
 // have been revised since.
 func (r *migrationWalk) stillHolds(old, next []Test, held bool) bool {
-	if slices.EqualFunc(old, next, equalJSON) && r.before.Hold(old) == r.after.Hold(next) {
+	if slices.EqualFunc(old, next, EqualJSON) && r.before.Hold(old) == r.after.Hold(next) {
 		return held
 	}
 	return r.is.With(r.walk.Known...).Hold(next)
@@ -126,8 +126,8 @@ func (r *migrationWalk) replayLine(to []Line) {
 	var done *Done
 
 	required := r.is.With(r.walk.Known...).Hold(line.When)
-	if at := counterpartIndex(r.from, to, line); slices.Contains(r.track.passedIndexes(), at) {
-		old, done = &r.from[at], r.track.findDone(r.from[at].Name)
+	if at := counterpartIndex(r.from, to, line); slices.Contains(r.track.PassedIndexes(), at) {
+		old, done = &r.from[at], r.track.FindDone(r.from[at].Name)
 		required = r.stillHolds(old.When, line.When, done != nil)
 	}
 
@@ -139,18 +139,18 @@ func (r *migrationWalk) replayLine(to []Line) {
 		r.refuse("按新版，本办件应已在此前的步骤结束，结果为%s", line.End.State.Ending())
 	case line.Go != "":
 		result.Go = line.Go
-	case line.isIncidental():
+	case isIncidental(line):
 		if done == nil && line.Clock == nil {
-			r.addNote("新版在当前环节之前设有%s，本办件不再补办", r.next.displayName(line.Name))
+			r.addNote("新版在当前环节之前设有%s，本办件不再补办", r.next.DisplayName(line.Name))
 		}
-	case len(line.Lists()) > 0 && done != nil && equalJSON(old.comparablePart(), line.comparablePart()):
+	case len(line.Lists()) > 0 && done != nil && EqualJSON(comparableLine(*old), comparableLine(line)):
 		inner, result = r.migrateLanes(*old, line, done.Inner)
 	case done == nil:
-		r.refuse("按新版须先经过%s，但本办件未经过", r.next.displayName(line.Name))
+		r.refuse("按新版须先经过%s，但本办件未经过", r.next.DisplayName(line.Name))
 	case line.Ask != nil:
 		result = r.pastAnswer(*old, line)
-	case !equalJSON(old.comparablePart(), line.comparablePart()):
-		r.refuse("本办件已经过%s，新版修改了该步骤", r.old.displayName(old.Name))
+	case !EqualJSON(comparableLine(*old), comparableLine(line)):
+		r.refuse("本办件已经过%s，新版修改了该步骤", r.old.DisplayName(old.Name))
 	default:
 		r.noteUnchangedWait(*old, line)
 		result = r.pastResult(*old)
@@ -165,17 +165,17 @@ func (r *migrationWalk) replayLine(to []Line) {
 	}
 
 	r.recordClockActs(acts...)
-	next.Known = next.Known.With(r.next.laneValues(line, r.track.Walk.Known)...)
-	for _, name := range line.namesWritten() { // Next does not know whom an answer has named
+	next.Known = next.Known.With(laneValues(r.next, line, r.track.Walk.Known)...)
+	for _, name := range line.NamesWritten() { // Next does not know whom an answer has named
 		if v := r.track.Walk.Known.Get(name); v.Name != "" && next.Known.Get(name).Name != "" {
 			next.Known = next.Known.With(v)
 		}
 	}
 
 	if next.Out == "" {
-		next.Path = append(slices.Clip(r.walk.Path), Visit{r.walk.At, r.next.changeableInputs(to, r.walk, r.after)})
-		if indexOnPath(next.Path, next.At) >= 0 {
-			r.refuse("按新版，本办件须返回%s重新办理", r.next.displayName(to[next.At].Name))
+		next.Path = append(slices.Clip(r.walk.Path), Visit{r.walk.At, r.next.ChangeableInputs(to, r.walk, r.after)})
+		if IndexOnPath(next.Path, next.At) >= 0 {
+			r.refuse("按新版，本办件须返回%s重新办理", r.next.DisplayName(to[next.At].Name))
 		}
 	}
 
@@ -187,18 +187,18 @@ func (r *migrationWalk) replayLine(to []Line) {
 func (r *migrationWalk) pastResult(old Line) Result {
 	known := r.track.Walk.Known
 	result := Result{Answer: procedure.Answer(known.Get(old.Name).Is)}
-	if stage := old.objectionStage(); stage != "" {
+	if stage := old.ObjectionStage(); stage != "" {
 		result.Answer = Unopposed
-		if slices.Contains(append(r.track.passedIndexes(), r.track.Walk.At), lineIndex(r.from, stage)) {
+		if slices.Contains(append(r.track.PassedIndexes(), r.track.Walk.At), LineIndex(r.from, stage)) {
 			result.Answer = Opposed // only objections lead there
 		}
 	}
 
-	for _, f := range old.figureFields() {
+	for _, f := range old.FigureFields() {
 		v := known.Get(f.Name)
-		if unread := v.Name == "" || (f.Name == old.Name+figureWinners && !r.old.ReadsWinners(old.Name)); !unread {
+		if unread := v.Name == "" || (f.Name == old.Name+FigureWinners && !r.old.ReadsWinners(old.Name)); !unread {
 			result.Learnt = append(result.Learnt, v)
-		} else if slices.Contains(r.next.usedNames(), f.Name) {
+		} else if slices.Contains(r.next.UsedNames(), f.Name) {
 			r.refuse("新版需使用「%s」，但本办件当时未记录", f.Title)
 		}
 	}
@@ -225,8 +225,8 @@ func (r *migrationWalk) pastAnswer(old, line Line) Result {
 	r.recordClockActs(Act{Do: Start, Clock: line.Ask.On})
 	switch result.Answer {
 	case procedure.Return: // to a line that was not on its path
-		way := append(r.track.passedIndexes(), r.track.Walk.At)
-		result.ReturnTo = r.from[min(way[slices.Index(way, lineIndex(r.from, old.Name))+1], len(r.from)-1)].Name
+		way := append(r.track.PassedIndexes(), r.track.Walk.At)
+		result.ReturnTo = r.from[min(way[slices.Index(way, LineIndex(r.from, old.Name))+1], len(r.from)-1)].Name
 	case procedure.Silent:
 		if line.Ask.Silence == "" || !r.stillHolds(old.Ask.SilenceWhen, line.Ask.SilenceWhen, true) {
 			r.refuse("「%s」当时未答复，按新版必须答复", line.Ask.Title)
@@ -238,7 +238,7 @@ func (r *migrationWalk) pastAnswer(old, line Line) Result {
 	switch {
 	case sameHolders(r.old, r.next, old.Ask, line.Ask):
 	case old.Ask.Title != line.Ask.Title: // another stage under the same name
-		r.refuse("按新版须先经过%s，但本办件未经过", r.next.displayName(line.Name))
+		r.refuse("按新版须先经过%s，但本办件未经过", r.next.DisplayName(line.Name))
 	default:
 		r.addNote("新版更换了「%s」的办理人，已有答复仍然有效", line.Ask.Title)
 	}
@@ -262,7 +262,7 @@ func (r *migrationWalk) checkAnswer(old, line Line, code procedure.Answer) {
 	switch {
 	case is == nil || !r.stillHolds(was.When, is.When, true):
 		r.refuse("「%s」的已有答复在新版中不可用", line.Ask.Title)
-	case is.Names != nil && !equalJSON(naming(was), naming(is)):
+	case is.Names != nil && !EqualJSON(naming(was), naming(is)):
 		r.refuse("按新版，「%s」答复时须指定办理人，但本办件未指定", line.Ask.Title)
 	case !is.SkipsForm:
 		r.requireFields(line.Name)
@@ -271,8 +271,8 @@ func (r *migrationWalk) checkAnswer(old, line Line, code procedure.Answer) {
 
 // noteUnchangedWait adds a note that a begun display or wait keeps its dates, if the new version changes its period.
 func (r *migrationWalk) noteUnchangedWait(old, line Line) {
-	if !equalJSON(r.old.periodsOf(old), r.next.periodsOf(line)) {
-		r.addNote("%s已开始或已结束，起止日期不变", r.old.displayName(old.Name))
+	if !EqualJSON(r.old.PeriodsOf(old), r.next.PeriodsOf(line)) {
+		r.addNote("%s已开始或已结束，起止日期不变", r.old.DisplayName(old.Name))
 	}
 }
 
@@ -300,20 +300,20 @@ func (r *migrationWalk) migrateLanes(old, line Line, tracks []*Track) (out []*Tr
 // checkRepeats refuses the migration if the new version places a line that the case has already carried out after
 // the line to[upTo].
 func (r *migrationWalk) checkRepeats(to []Line, upTo int) {
-	for _, at := range r.track.passedIndexes() {
+	for _, at := range r.track.PassedIndexes() {
 		old := r.from[at]
-		if r.track.findDone(old.Name) == nil || old.Go != "" || old.Clock != nil {
+		if r.track.FindDone(old.Name) == nil || old.Go != "" || old.Clock != nil {
 			continue
 		}
 		name := old.Name // it may have moved into another list
 		if l := findFirst(to, func(l Line) bool { return counterpartIndex(r.from, to, l) == at }); l != nil {
 			name = l.Name
-		} else if l := r.next.Line(name); l == nil || l.kind() != old.kind() || lineIndex(to, name) >= 0 {
+		} else if l := r.next.Line(name); l == nil || kind(*l) != kind(old) || LineIndex(to, name) >= 0 {
 			continue
 		}
 		if !slices.ContainsFunc(r.carried, func(d Done) bool { return d.Line == name }) &&
-			r.next.isLater(name, to[upTo].Name) {
-			r.refuse("本办件已经过%s，按新版须再次办理", r.old.displayName(old.Name))
+			r.next.IsLater(name, to[upTo].Name) {
+			r.refuse("本办件已经过%s，按新版须再次办理", r.old.DisplayName(old.Name))
 		}
 	}
 }
@@ -322,11 +322,11 @@ func (r *migrationWalk) checkRepeats(to []Line, upTo int) {
 // ask a stage anew.
 func (r *migrationWalk) migrateCurrentLine(old, line Line, out *Track) {
 	w, done := r.track.Walk, Done{Line: line.Name}
-	if slices.ContainsFunc(w.Path, func(v Visit) bool { return r.old.hasChangedInputs(v, r.before) }) {
+	if slices.ContainsFunc(w.Path, func(v Visit) bool { return r.old.HasChangedInputs(v, r.before) }) {
 		r.refuse("表单已更正，须待本环节办理完成后调整")
 	}
 	if w.Aside != r.walk.Aside {
-		r.refuse("本办件当前处于%s，新版修改了其流转关系", r.old.displayName(old.Name))
+		r.refuse("本办件当前处于%s，新版修改了其流转关系", r.old.DisplayName(old.Name))
 	}
 
 	r.walk.Straight = ""
@@ -337,18 +337,18 @@ func (r *migrationWalk) migrateCurrentLine(old, line Line, out *Track) {
 	switch {
 	case line.Ask != nil:
 		out.Again = r.migrateOpenStage(old, line)
-	case !equalJSON(old.comparablePart(), line.comparablePart()):
-		r.refuse("本办件当前处于%s，新版修改了该步骤", r.old.displayName(old.Name))
+	case !EqualJSON(comparableLine(old), comparableLine(line)):
+		r.refuse("本办件当前处于%s，新版修改了该步骤", r.old.DisplayName(old.Name))
 	case len(line.Lists()) > 0:
-		tracks := r.track.findDone(old.Name).Inner
+		tracks := r.track.FindDone(old.Name).Inner
 		if line.Every != nil && (len(tracks) == 0 || tracks[0].ID == 0) { // a period that is over is not repeated
-			r.Stands = append(r.Stands, Stand{Title: r.next.describeLine(line)})
+			r.Stands = append(r.Stands, Stand{Title: r.next.DescribeLine(line)})
 			break
 		}
 		done.Inner, _ = r.migrateLanes(old, line, tracks)
 	default:
 		r.noteUnchangedWait(old, line)
-		r.Stands = append(r.Stands, Stand{Title: r.old.describeLine(old)})
+		r.Stands = append(r.Stands, Stand{Title: r.old.DescribeLine(old)})
 	}
 
 	r.carried = append(r.carried, done)
@@ -367,11 +367,11 @@ func (r *migrationWalk) migrateOpenStage(old, line Line) (again bool) {
 	if len(s.OfferedAnswers(r.after)) == 0 {
 		r.refuse("按新版，「%s」对本办件无可用的答复", s.Title)
 	}
-	stand := Stand{Title: s.Title, Who: r.next.describeWho(s.Who) + s.describeSigning(), Clock: asking.Clock}
+	stand := Stand{Title: s.Title, Who: r.next.DescribeWho(s.Who) + s.DescribeSigning(), Clock: asking.Clock}
 
 	running := r.at.Clock(asking.Clock)
 	if old.Name == line.Name && sameHolders(r.old, r.next, old.Ask, s) &&
-		equalJSON(old.Ask.comparablePart(), s.comparablePart()) {
+		EqualJSON(comparableStage(*old.Ask), comparableStage(*s)) {
 		if len(s.Within) > 0 {
 			r.extendClock(running, s.Title, r.before.Period(old.Ask.Within), r.after.Period(s.Within))
 		}
@@ -383,7 +383,7 @@ func (r *migrationWalk) migrateOpenStage(old, line Line) (again bool) {
 	stand.Clock = s.On
 	switch {
 	case s.On != "" && r.at.Clock(s.On) != nil:
-		missed = r.at.isOverdue(r.at.Clock(s.On))
+		missed = isOverdue(r.at, r.at.Clock(s.On))
 	case s.On != "":
 		stand.Period = new(r.after.Period(r.next.Clock(s.On).Within))
 	case len(s.Within) > 0:
@@ -399,7 +399,7 @@ func (r *migrationWalk) migrateOpenStage(old, line Line) (again bool) {
 	case missed && (s.Lapses(r.after) || s.On != old.Ask.On || s.Due != old.Ask.Due):
 		r.refuse("按新版，「%s」的期限已届满", s.Title)
 	case !r.after.Hold(line.When) ||
-		slices.ContainsFunc(line.neededNames(), func(name string) bool { return r.after.Get(name).Is == "" }):
+		slices.ContainsFunc(line.NeededNames(), func(name string) bool { return r.after.Get(name).Is == "" }):
 		r.refuse("按新版，「%s」无法重新交办", s.Title)
 	}
 
@@ -411,10 +411,10 @@ func (r *migrationWalk) migrateOpenStage(old, line Line) (again bool) {
 
 // sameHolders reports whether a stage is assigned to the same holders, who sign in the same way, in both versions.
 func sameHolders(old, next *Definition, was, is *Stage) bool {
-	return equalJSON(was.Who, is.Who) &&
-		equalJSON(old.Seat(was.Who), next.Seat(is.Who)) &&
+	return EqualJSON(was.Who, is.Who) &&
+		EqualJSON(old.Seat(was.Who), next.Seat(is.Who)) &&
 		was.Sign == is.Sign &&
-		equalJSON(was.Quorum, is.Quorum)
+		EqualJSON(was.Quorum, is.Quorum)
 }
 
 // counterpartIndex returns the index of the old line that a new one continues, or -1. Stages, linked cases and calls
@@ -422,8 +422,8 @@ func sameHolders(old, next *Definition, was, is *Stage) bool {
 func counterpartIndex(from, to []Line, l Line) int {
 	alike := func(a, b Line) bool {
 		if len(a.Lists()) > 0 {
-			return a.kind() == b.kind() &&
-				slices.ContainsFunc(flattenLines(slices.Concat(a.Lists()...)), func(in *Line) bool {
+			return kind(a) == kind(b) &&
+				slices.ContainsFunc(FlattenLines(slices.Concat(a.Lists()...)), func(in *Line) bool {
 					return in.Ask != nil && (&Definition{Order: []Line{b}}).Stage(in.Name) != nil
 				})
 		}
@@ -435,16 +435,16 @@ func counterpartIndex(from, to []Line, l Line) int {
 			a.Issue = new(*a.Issue)
 			a.Issue.Means = b.Issue.Means
 		}
-		return a.Ask == nil && a.Open == nil && a.Call == nil && a.kind() == b.kind() && equalJSON(a, b)
+		return a.Ask == nil && a.Open == nil && a.Call == nil && kind(a) == kind(b) && EqualJSON(a, b)
 	}
 
-	named := slices.IndexFunc(from, func(o Line) bool { return o.Name == l.Name && o.kind() == l.kind() })
+	named := slices.IndexFunc(from, func(o Line) bool { return o.Name == l.Name && kind(o) == kind(l) })
 	if named >= 0 && (l.Ask != nil || l.Open != nil || l.Call != nil || alike(from[named], l)) {
 		return named
 	}
 
 	// A line that both versions have under one name is nobody else's counterpart.
-	free := func(o Line) bool { i := lineIndex(to, o.Name); return i < 0 || !alike(o, to[i]) }
+	free := func(o Line) bool { i := LineIndex(to, o.Name); return i < 0 || !alike(o, to[i]) }
 	if at := slices.IndexFunc(from, func(o Line) bool { return alike(o, l) && free(o) }); at >= 0 {
 		return at
 	}
@@ -456,7 +456,7 @@ func counterpartIndex(from, to []Line, l Line) int {
 }
 
 // kind returns a key that is equal for lines with the same verb, such as ask or show.
-func (l Line) kind() string {
+func kind(l Line) string {
 	if l.Ask != nil {
 		return "ask"
 	}
@@ -464,33 +464,19 @@ func (l Line) kind() string {
 	l.When = nil
 	l.Nonbinding = ""
 	l.Unapproved = ""
-	text := mustMarshal(l)
+	text := MustMarshal(l)
 	return string(text[:max(0, slices.Index(text, ':'))])
 }
 
 // isIncidental reports whether a line neither decides anything nor has a period. A migration does not
 // require that it was run.
-func (l Line) isIncidental() bool {
-	return l.isAutomaticStep() || l.showsWithoutPeriod()
+func isIncidental(l Line) bool {
+	return l.IsAutomaticStep() || l.ShowsWithoutPeriod()
 }
 
-// isAutomaticStep reports whether a line writes or sends something, acts on a clock, or begins a phase.
-func (l Line) isAutomaticStep() bool {
-	return l.writesOrSends() || l.Clock != nil || l.Phase != ""
-}
-
-// writesOrSends reports whether a line issues a document, makes an entry in a register, sends a copy, or
-// calls another system.
-func (l Line) writesOrSends() bool {
-	return l.Issue != nil || l.Enter != nil || l.Copy != nil || l.Call != nil
-}
-
-// showsWithoutPeriod reports whether a line publishes a notice that the case does not wait for.
-func (l Line) showsWithoutPeriod() bool { return l.Show != nil && l.Show.For == nil }
-
-// comparablePart returns l with only what must be equal in both versions of a migration when a case is at or past l. It
+// comparableLine returns l with only what must be equal in both versions of a migration when a case is at or past l. It
 // clears the name, conditions, texts, periods and nested lists.
-func (l Line) comparablePart() Line {
+func comparableLine(l Line) Line {
 	l.Name = ""
 	l.When = nil
 	l.Side = slices.Clone(l.Side)
@@ -525,9 +511,9 @@ func (l Line) comparablePart() Line {
 	return l
 }
 
-// comparablePart returns s with only what must be equal in both versions of a migration for its tasks to stay open.
-func (s Stage) comparablePart() Stage {
-	s.Answers = []Answer{{Aside: s.hasDetour()}}
+// comparableStage returns s with only what must be equal in both versions of a migration for its tasks to stay open.
+func comparableStage(s Stage) Stage {
+	s.Answers = []Answer{{Aside: s.HasDetour()}}
 	s.Within, s.Silence = make([]Period, min(len(s.Within), 1)), textIf(s.Silence != "", Onward)
 	s.Title = ""
 	s.Does = ""
@@ -540,4 +526,21 @@ func (s Stage) comparablePart() Stage {
 	s.Internal = false
 	s.Payment = nil // the server reads it when the task is shown or answered
 	return s
+}
+
+// checkSystem refuses the migration if the new version replaces the external system of the line reached, or no longer
+// accepts the answers and fields that this system was told to send.
+func (m *migrator) checkSystem(reached Line) {
+	system := reached.ConnectionName()
+	for _, old := range m.old.Lines() {
+		next := m.next.Line(old.Name)
+		switch {
+		case old.ConnectionName() != system || next == nil || (old.Call != nil && old.Name != reached.Name):
+		case next.ConnectionName() != system && next.ConnectionName() != "":
+			m.refuse("本办件已交「%s」处理，新版已改为「%s」", system, next.ConnectionName())
+		case old.Ask != nil && next.Ask != nil && next.ConnectionName() == system &&
+			!m.next.CompileAwaited(*next).Accepts(m.old.CompileAwaited(*old)):
+			m.refuse("本办件已交「%s」处理，新版修改了其答复「%s」所用的代码", system, old.Ask.Title)
+		}
+	}
 }

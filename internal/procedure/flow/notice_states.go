@@ -21,11 +21,11 @@ func (d *Definition) markNotices(b *hook.NoticeBoard) error {
 	}
 
 	for _, line := range lines {
-		around := d.enclosingLists(line)
+		around := d.EnclosingLists(line)
 		switch {
-		case slices.ContainsFunc(around, func(outer enclosingList) bool { return outer.line.Every != nil }):
+		case slices.ContainsFunc(around, func(outer EnclosingList) bool { return outer.line.Every != nil }):
 			b.Keep(line) // the periods so far have taken place
-		case !slices.ContainsFunc(around, func(outer enclosingList) bool { return outer.line.Each != nil }):
+		case !slices.ContainsFunc(around, func(outer EnclosingList) bool { return outer.line.Each != nil }):
 			b.ReplaceRepeated(line)
 			if err := d.markReturned(b, line); err != nil {
 				return err
@@ -53,7 +53,7 @@ func (d *Definition) markReturned(b *hook.NoticeBoard, line string) error {
 		return err
 	}
 
-	isUpToLine := func(to string) bool { return to == line || (d.Line(to) != nil && d.isLater(line, to)) }
+	isUpToLine := func(to string) bool { return to == line || (d.Line(to) != nil && d.IsLater(line, to)) }
 	if slices.ContainsFunc(d.listReturnTargets(past, n.Seq), isUpToLine) {
 		b.Mark(n.Notice, hook.Overtaking{State: hook.NoticeVoid, Why: "本事项已退回重新办理"})
 	}
@@ -79,7 +79,7 @@ func (d *Definition) listReturnTargets(past procedure.History, since int64) (tar
 			continue
 		}
 
-		if to := d.findDestination(answer.Then); d.Line(to) != nil && d.isLater(exit.Stage, to) {
+		if to := d.findDestination(answer.Then); d.Line(to) != nil && d.IsLater(exit.Stage, to) {
 			targets = append(targets, to)
 		}
 	}

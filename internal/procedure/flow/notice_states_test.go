@@ -34,7 +34,7 @@ func TestAReturnVoidsADisplayOnlyIfTheCaseGoesBackBeforeIt(t *testing.T) {
 	} {
 		var events []procedure.Event
 		add := func(kind procedure.EventType, payload any) {
-			events = append(events, procedure.Event{Seq: int64(len(events)), Type: kind, Data: mustMarshal(payload)})
+			events = append(events, procedure.Event{Seq: int64(len(events)), Type: kind, Data: MustMarshal(payload)})
 		}
 		add(procedure.StageEntered, procedure.Entered{Stage: "claim"}) // in an earlier round
 		add(procedure.NoticePosted, procedure.Posted{Notice: "n1", What: row.line, Objections: "2026-03-10"})

@@ -26,12 +26,12 @@ func TestAnOfficeIsAskedAsAWholeInAKnownUnit(t *testing.T) {
 	} {
 		d := Template("simple")
 		d.Stage("review").Who = c.who
-		require.Contains(t, codes(Check(d).Flaws), c.flaw+" review", c.who)
+		require.Contains(t, Codes(Check(d).Flaws), c.flaw+" review", c.who)
 	}
 
 	d := Template("simple")
 	d.Stage("review").Above = &Who{Role: civilOffice, At: "streets"}
-	require.Contains(t, codes(Check(d).Flaws), "seat.named review")
+	require.Contains(t, Codes(Check(d).Flaws), "seat.named review")
 }
 
 func TestABenefitGoesToAnOfficeWithOneWarning(t *testing.T) {
@@ -40,7 +40,7 @@ func TestABenefitGoesToAnOfficeWithOneWarning(t *testing.T) {
 		d := Template(name)
 		d.ReplacePost(procedure.StreetOffice, civilOffice)
 		require.Empty(t, Check(d).Flaws)
-		warnings := d.Warnings(func(procedure.Seat) (all, vacant int) { return 3, 1 })
+		warnings := Warnings(d, func(procedure.Seat) (all, vacant int) { return 3, 1 })
 		warnings = slicex.Filter(warnings, func(f Flaw) bool { return f.Code == "seat.office" })
 		require.Len(t, warnings, 1)
 		require.Contains(t, warnings[0].Message, "3 个街道中有 1 个无民政科人员，其办件由街道负责人办理")

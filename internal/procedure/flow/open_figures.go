@@ -13,7 +13,7 @@ import (
 
 // The procedures that report figures.
 const (
-	voteKind     procedure.Kind = "consent"
+	VoteKind     procedure.Kind = "consent"
 	electionKind procedure.Kind = "election"
 )
 
@@ -24,12 +24,12 @@ const (
 	figureAgreed  = ".agreed"
 	figureSeated  = ".seated"
 	figureResult  = ".result"
-	figureWinners = ".winners"
+	FigureWinners = ".winners"
 )
 
-// figureFields describes the figures of a line's vote or election as fields, so that the checker treats
+// FigureFields describes the figures of a line's vote or election as fields, so that the checker treats
 // them like a form.
-func (l Line) figureFields() []Field {
+func (l Line) FigureFields() []Field {
 	if l.Open == nil {
 		return nil
 	}
@@ -50,41 +50,30 @@ func (l Line) figureFields() []Field {
 	}
 
 	switch l.Open.Kind {
-	case voteKind:
+	case VoteKind:
 		return append(common, one(figureAgreed, "同意人数", procedure.FieldNumber, figureCast))
 	case electionKind:
 		return append(common, one(figureSeated, "当选人数", procedure.FieldNumber, ""),
-			one(figureWinners, "当选人", procedure.FieldLong, ""))
+			one(FigureWinners, "当选人", procedure.FieldLong, ""))
 	}
 
 	return nil
 }
 
-// findFigure returns the field that describes a figure of a vote or election, such as vote.cast, or nil
+// FindFigure returns the field that describes a figure of a vote or election, such as vote.cast, or nil
 // for any other name.
-func (d *Definition) findFigure(name string) *Field {
+func (d *Definition) FindFigure(name string) *Field {
 	line, _, dotted := strings.Cut(name, ".")
 	if !dotted || d.Line(line) == nil {
 		return nil
 	}
-	return findFirst(d.Line(line).figureFields(), func(f Field) bool { return f.Name == name })
-}
-
-// isShareOfFigure reports whether a test of a share compares a vote's figure with a figure that contains it, such as
-// the ballots cast with all voters.
-func (d *Definition) isShareOfFigure(t Test) bool {
-	for f := d.findFigure(t.Of); f != nil; f = d.findFigure(f.Within) {
-		if f.Within != "" && f.Within == t.Share.Of {
-			return true
-		}
-	}
-	return false
+	return findFirst(d.Line(line).FigureFields(), func(f Field) bool { return f.Name == name })
 }
 
 // ReadsWinners reports whether a text names those who were elected at a line. Only then do their names
 // reach the workflow.
 func (d *Definition) ReadsWinners(line string) bool {
-	return slices.Contains(d.usedNames(), line+figureWinners)
+	return slices.Contains(d.UsedNames(), line+FigureWinners)
 }
 
 // Figures returns the counts in r and the winners as values named <line>.<figure>. A missing result or winners text
@@ -97,10 +86,10 @@ func (l Line) Figures(r procedure.VoteResult, winners string) (values Values) {
 		figureAgreed:  number(r.Agreed),
 		figureSeated:  number(r.Seated),
 		figureResult:  r.Text,
-		figureWinners: winners,
+		FigureWinners: winners,
 	}
 
-	for _, f := range l.figureFields() {
+	for _, f := range l.FigureFields() {
 		v := Value{Name: f.Name, Is: known[strings.TrimPrefix(f.Name, l.Name)]}
 		if v.Is == "" { // in a rehearsal
 			v.Is = "〔" + f.Title + "〕"
@@ -113,33 +102,11 @@ func (l Line) Figures(r procedure.VoteResult, winners string) (values Values) {
 
 // Vote returns the vote counts that this rehearsal step assumes for its linked case; missing counts are 0.
 func (s Step) Vote() *procedure.VoteResult {
-	number := func(name string) int64 { return max(0, s.Learnt.Get(s.Line+name).number()) }
+	number := func(name string) int64 { return max(0, s.Learnt.Get(s.Line+name).Number()) }
 	return &procedure.VoteResult{
 		All:    number(figureAll),
 		Cast:   number(figureCast),
 		Agreed: number(figureAgreed),
 		Seated: number(figureSeated),
 	}
-}
-
-// sampleFigures returns one sample of the figures of l's vote or election for each outcome of the tests on them, or one
-// empty sample if l has no figures. The rule of the vote is unknown here, so any figures may come with either answer.
-func (e *explorer) sampleFigures(l Line) []Values {
-	fields := l.figureFields()
-	if len(fields) == 0 {
-		return []Values{nil}
-	}
-
-	key := "figures of " + l.Name
-	if e.formCache[key] == nil {
-		own := newExplorer(&checker{d: &Definition{Form: fields}})
-		own.conditions = slices.DeleteFunc(slices.Clone(e.conditions), func(t Test) bool {
-			return own.d.Field(t.Of) == nil
-		})
-		own.tested, own.groups = namesIn(own.conditions...), own.d.groupFields(own.conditions)
-		e.formCache[key] = own.sampleForms(nil, "")
-		e.states += own.states
-	}
-
-	return e.formCache[key]
 }

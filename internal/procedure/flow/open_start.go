@@ -23,7 +23,7 @@ const FileChild procedure.Answer = "file"
 
 // Name returns the title of the step, or else a default: 表决 (vote), 选举 (election) or 子办件 (child case).
 func (o Open) Name() string {
-	return cmp.Or(o.Title, map[procedure.Kind]string{voteKind: "表决", electionKind: "选举"}[o.Kind], "子办件")
+	return cmp.Or(o.Title, map[procedure.Kind]string{VoteKind: "表决", electionKind: "选举"}[o.Kind], "子办件")
 }
 
 // StartStage returns the stage in which an official files the child case of the `open` step with the given name.
@@ -67,7 +67,7 @@ func (d *Definition) StartStage(line string) procedure.Stage {
 func (d *Definition) assignToFilingPost(s procedure.Stage, o Open) procedure.Stage {
 	s.Seat, s.Segment = d.Seat(*o.Who), o.Name()
 	s.Excludes = d.recusedParties(s.Seat)
-	if d.mayAskSeveral(*o.Who) {
+	if d.MayAskSeveral(*o.Who) {
 		s.Sign = procedure.Any
 	}
 	s.Options[0].Opens, s.Options[0].After =
@@ -97,51 +97,21 @@ func (o Open) Constants(values Values) map[string]any {
 	form := map[string]any{}
 	//workflowcheck:ignore it fills a map
 	maps.Copy(form, o.Set)
-	for _, field := range o.writtenFields() {
+	for _, field := range o.WrittenFields() {
 		form[field] = values.Fill(o.Write[field])
 	}
 	return form
 }
 
-// writtenFields returns the sorted keys of Write.
-func (o Open) writtenFields() []string {
+// WrittenFields returns the sorted keys of Write.
+func (o Open) WrittenFields() []string {
 	//workflowcheck:ignore the keys are sorted
 	return slices.Sorted(maps.Keys(o.Write))
 }
 
-func (o Open) writtenTexts() []string {
-	return slicex.Map(o.writtenFields(), func(field string) string { return o.Write[field] })
-}
-
-// checkOpenLine checks a line that opens a case, apart from the child's form: see CheckOpen.
-func (c *checker) checkOpenLine(o Open, in listContext) {
-	c.checkLength(o.Title, "步骤名称", 12)
-	if o.Kind == "" ||
-		slices.ContainsFunc(slices.Collect(maps.Values(o.Take)), func(name string) bool {
-			return c.d.Field(name) == nil
-		}) {
-		c.addFlaw("order.open", "请选择需发起的事项和带入字段")
-	}
-
-	if in.each != nil {
-		c.addFlaw("order.open", "分单位办理的步骤内不得发起其他事项")
-	}
-	for _, text := range o.writtenTexts() {
-		c.requireText(text, "带入的文本", 500)
-	}
-
-	if o.Within != nil {
-		c.checkPeriod(*o.Within)
-	}
-
-	switch {
-	case o.Who != nil:
-		c.checkPlacedWho(*o.Who)
-	case c.d.Public || c.d.Schedule != nil:
-		c.addFlaw("order.open", "居民提交或定期自动发起的办件无经办人，请指定子办件的发起岗位")
-	case o.Within != nil:
-		c.addFlaw("order.open", "仅由岗位发起时可设置发起期限")
-	}
+// WrittenTexts returns the texts that o writes into the linked case's form.
+func (o Open) WrittenTexts() []string {
+	return slicex.Map(o.WrittenFields(), func(field string) string { return o.Write[field] })
 }
 
 // Openers returns the posts that may file the linked case of o: the one that o names, or else those that
@@ -153,22 +123,12 @@ func (d *Definition) Openers(o Open) []procedure.Role {
 	return d.Starts
 }
 
-// checkWrittenText checks that a field of the child accepts a composed text.
-func (c *checker) checkWrittenText(text string, theirs childField) {
-	if theirs.Type != "string" || len(theirs.OneOf) > 0 || theirs.Format != "" ||
-		(theirs.widget != "" && theirs.widget != "textarea") {
-		c.addFlaw("order.open", "子办件的「%s」不是文字字段，无法带入自定义文本", theirs.Title)
-	} else if least := replaceVariables(text, func(string) string { return "某" }); !theirs.accepts(least) {
-		c.addFlaw("order.open", "带入子办件「%s」的文本过长", theirs.Title)
-	}
-}
-
 // UntypableFields returns the child's private and attachment fields. They cannot be filled in at the parent's task,
 // because all who see the parent read that answer, and its attachments belong to the parent.
 func UntypableFields(child procedure.Procedure) []string {
 	private, _ := child.Private() // a layout that cannot be read has none
 	var names []string
-	for name, f := range childFields(child) {
+	for name, f := range ChildFields(child) {
 		if _, is := private[name]; is || strings.HasPrefix(f.widget, string(procedure.FieldFile)) {
 			names = append(names, name)
 		}
@@ -183,7 +143,7 @@ func UntypableFields(child procedure.Procedure) []string {
 func GivenFields(
 	child procedure.Procedure, form map[string]json.RawMessage, unitName func(string) string,
 ) (given []procedure.GivenField) {
-	fields := childFields(child)
+	fields := ChildFields(child)
 	for _, name := range slices.Sorted(maps.Keys(fields)) {
 		f := fields[name]
 		var value any
@@ -205,7 +165,7 @@ func GivenFields(
 	return given
 }
 
-func (f childField) formatValue(value any, unitName func(string) string) string {
+func (f ChildField) formatValue(value any, unitName func(string) string) string {
 	switch v := value.(type) {
 	case bool:
 		return map[bool]string{true: "是", false: "否"}[v]
@@ -220,7 +180,7 @@ func (f childField) formatValue(value any, unitName func(string) string) string 
 		if c := f.findChoice(v); c != nil {
 			return cmp.Or(c.Title, v)
 		}
-		if f.isUnit() {
+		if f.IsUnit() {
 			return cmp.Or(unitName(v), v)
 		}
 		return v
@@ -231,9 +191,9 @@ func (f childField) formatValue(value any, unitName func(string) string) string 
 func (d *Definition) describeOpenLine(o Open) string {
 	switch {
 	case o.Who != nil && o.Within != nil:
-		return o.Name() + "（" + d.describeWho(*o.Who) + "在 " + o.Within.Length().String() + "内发起，等待其结果）"
+		return o.Name() + "（" + d.DescribeWho(*o.Who) + "在 " + o.Within.Length().String() + "内发起，等待其结果）"
 	case o.Who != nil:
-		return o.Name() + "（" + d.describeWho(*o.Who) + "发起，等待其结果）"
+		return o.Name() + "（" + d.DescribeWho(*o.Who) + "发起，等待其结果）"
 	case o.Title != "":
 		return o.Title + "（自动发起，等待其结果）"
 	}
@@ -244,7 +204,7 @@ func (d *Definition) describeOpenLine(o Open) string {
 // Children has them.
 func (d *Definition) describeChildInputs(o Open) []string {
 	child := d.Children[o.Kind]
-	fields := childFields(child)
+	fields := ChildFields(child)
 	list := func(names []string, from func(theirs string) string) string {
 		return joinWords(names, func(theirs string) string {
 			return from(theirs) + " → " + cmp.Or(fields[theirs].Title, theirs)
@@ -253,15 +213,15 @@ func (d *Definition) describeChildInputs(o Open) []string {
 	return []string{
 		cmp.Or(child.Name, string(o.Kind)),
 		list(slices.Sorted(maps.Keys(o.Take)), func(theirs string) string {
-			return d.fieldDisplayName(o.Take[theirs])
+			return d.FieldDisplayName(o.Take[theirs])
 		}),
 		list(slices.Sorted(maps.Keys(o.Set)), func(theirs string) string {
 			if f, known := fields[theirs]; known {
 				return "固定值 " + f.formatValue(o.Set[theirs], func(string) string { return "" })
 			}
-			return "固定值 " + formatAsJSON(o.Set[theirs])
+			return "固定值 " + FormatAsJSON(o.Set[theirs])
 		}),
-		list(o.writtenFields(), func(theirs string) string { return d.describeText(o.Write[theirs]) }),
+		list(o.WrittenFields(), func(theirs string) string { return d.describeText(o.Write[theirs]) }),
 	}
 }
 
@@ -270,20 +230,8 @@ func (o Open) Gives(field string) bool {
 	return o.Take[field] != "" || o.Set[field] != nil || o.Write[field] != ""
 }
 
-// isKeptBy reports whether mine, a copy of the template's o, has o's Kind and Set values. It is always true if o is
-// nil or not Fixed.
-func (o *Open) isKeptBy(mine *Open) bool {
-	if o == nil || !o.Fixed {
-		return true
-	}
-	return mine != nil && mine.Kind == o.Kind &&
-		!slices.ContainsFunc(slices.Collect(maps.Keys(o.Set)), func(field string) bool {
-			return formatAsJSON(mine.Set[field]) != formatAsJSON(o.Set[field])
-		})
-}
-
-// assignee returns the post that gets a task at a line, or nil.
-func (l Line) assignee() *Who {
+// Assignee returns the post that gets a task at a line, or nil.
+func (l Line) Assignee() *Who {
 	switch {
 	case l.Ask != nil:
 		return &l.Ask.Who

@@ -28,10 +28,10 @@ func TestNesting(t *testing.T) {
 		for kind, children := range c.opens {
 			all[kind] = Template("simple")
 			for _, child := range children {
-				all[kind].insert("done", Line{Name: string(child), Open: &Open{Kind: child}})
+				Insert(all[kind], "done", Line{Name: string(child), Open: &Open{Kind: child}})
 			}
 		}
-		require.Equal(t, c.want, codes(CheckNesting("a", all)), name)
+		require.Equal(t, c.want, Codes(CheckNesting("a", all)), name)
 	}
 }
 
@@ -64,8 +64,8 @@ func TestAChildsFormIsChecked(t *testing.T) {
 		require.NoError(t, err)
 		d := *parent
 		d.Order = append([]Line{{Name: "open", Open: &o}}, d.Order...)
-		found, warned := d.CheckOpen(d.Order[0], p.Procedure)
-		return codes(found), codes(warned)
+		found, warned := CheckOpen(&d, d.Order[0], p.Procedure)
+		return Codes(found), Codes(warned)
 	}
 	converts := map[[2]string]bool{{"text", "long"}: true, {"choice", "text"}: true, {"choice", "long"}: true}
 	for _, theirs := range fields {
@@ -123,7 +123,7 @@ func TestWarnings(t *testing.T) {
 
 	lapsing := func(d *Definition) {
 		d.Clocks = []Clock{
-			{Name: "valid", Title: "有效期", Within: []Period{{N: 3, Unit: calendar.Month}}, Basis: own, Lapses: "逾期失效"},
+			{Name: "valid", Title: "有效期", Within: []Period{{N: 3, Unit: calendar.Month}}, Basis: Own, Lapses: "逾期失效"},
 		}
 	}
 
@@ -150,16 +150,16 @@ func TestWarnings(t *testing.T) {
 		"most have the post": {heldBy(procedure.GridWorker), nil},
 		"never started":      {lapsing, []string{"clock.unstarted "}},
 		"started": {
-			func(d *Definition) { lapsing(d); d.insert("review", Line{Clock: &Act{Do: Start, Clock: "valid"}}) },
+			func(d *Definition) { lapsing(d); Insert(d, "review", Line{Clock: &Act{Do: Start, Clock: "valid"}}) },
 			nil,
 		},
 		"a result is ignored": {
-			func(d *Definition) { d.insert("done", Line{Name: "vote", Open: &Open{Kind: "consent"}}) },
+			func(d *Definition) { Insert(d, "done", Line{Name: "vote", Open: &Open{Kind: "consent"}}) },
 			[]string{"open.ignored vote"},
 		},
 	} {
-		d := undeclared(Template("simple"))
+		d := Undeclared(Template("simple"))
 		c.change(d)
-		require.Equal(t, c.want, codes(d.Warnings(staff)), name)
+		require.Equal(t, c.want, Codes(Warnings(d, staff)), name)
 	}
 }

@@ -13,12 +13,12 @@ import (
 func voting() *Definition {
 	d := Template("simple")
 	d.Format = Format
-	d.insert(
+	Insert(d,
 		"done",
 		Line{
 			Name: "vote",
 			Open: &Open{
-				Kind:  voteKind,
+				Kind:  VoteKind,
 				Fixed: true,
 				Set:   map[string]any{"rule": "lift.cc278"},
 				Who:   &Who{Role: procedure.CommunityDirector, At: "initiator"},
@@ -50,7 +50,7 @@ func TestWhatALinkedCaseDecides(t *testing.T) {
 
 func TestFlawsOfAVote(t *testing.T) {
 	t.Parallel()
-	require.Empty(t, Check(voting().askIf("x", share("vote.agreed", 2, 3, false, "vote.all"))).Flaws)
+	require.Empty(t, Check(AskIf(voting(), "x", ShareOf("vote.agreed", 2, 3, false, "vote.all"))).Flaws)
 	for name, c := range map[string]struct {
 		plant func(*Definition)
 		found string
@@ -78,13 +78,13 @@ func TestFlawsOfAVote(t *testing.T) {
 			"text.unknown rejected",
 		},
 		"more ayes than votes": {
-			func(d *Definition) { d.askIf("x", reaches("vote.agreed", 10), not(reaches("vote.cast", 10))) },
+			func(d *Definition) { AskIf(d, "x", Reaches("vote.agreed", 10), Not(Reaches("vote.cast", 10))) },
 			"order.unreachable x",
 		},
 	} {
 		d := voting()
 		c.plant(d)
-		require.Contains(t, codes(Check(d).Flaws), c.found, name)
+		require.Contains(t, Codes(Check(d).Flaws), c.found, name)
 	}
 }
 
@@ -99,13 +99,13 @@ func TestAFixedVoteIsKept(t *testing.T) {
 		"another rule":   {func(d *Definition) { d.Line("vote").Open.Set["rule"] = "other" }, false},
 		"no rule":        {func(d *Definition) { d.Line("vote").Open.Set = nil }, false},
 		"another kind":   {func(d *Definition) { d.Line("vote").Open.Kind = electionKind }, false},
-		"removed":        {func(d *Definition) { d.remove("vote", "lost") }, false},
+		"removed":        {func(d *Definition) { Remove(d, "vote", "lost") }, false},
 		"conditional": {
 			func(d *Definition) { d.Line("vote").When = []Test{{Of: "review", Is: []string{"agree"}}} },
 			false,
 		},
 		"bypassed":        {shortcut("review", "done"), false},
-		"result ignored":  {func(d *Definition) { d.remove("lost") }, false},
+		"result ignored":  {func(d *Definition) { Remove(d, "lost") }, false},
 		"result reversed": {func(d *Definition) { d.Line("lost").When[0].Not = true }, false},
 	} {
 		d, template := voting(), voting()

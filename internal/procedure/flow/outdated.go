@@ -27,40 +27,40 @@ func revisions() []revision {
 		{
 			templates: []string{"allowance", "claim", "expenses", "fund", "relief"},
 			advice:    "模板已写明各环节的资金职责，不再按字段名称推测。请在付款环节选定金额和收款人，并标明仅提供意见的环节",
-			isIn:      (*Definition).declaresMoney,
+			isIn:      (*Definition).DeclaresMoney,
 		},
 		{
 			templates: []string{"allowance", "claim", "expenses", "fund", "relief"},
 			advice:    "开户银行和账号未分别填写，发放表无法直接交银行。请分设收款人、开户银行和银行账号三个字段，并在付款环节的「资金」中选定",
-			isIn:      (*Definition).namesBanks,
+			isIn:      namesBanks,
 		},
 		{
 			templates: []string{"allowance"},
 			advice:    "社区报告的新账号须由街道重新录入，否则仍按原账号发放。请参照模板分设新开户银行和新账号字段，并在核实环节的「更新字段」中采用",
-			isIn:      func(d *Definition) bool { return len(d.reportsOf(d.payeeFields())) > 0 },
+			isIn:      func(d *Definition) bool { return len(d.ReportsOf(d.PayeeFields())) > 0 },
 		},
 		{
 			templates: []string{"allowance", "assembly"},
 			advice:    "有的环节可以不予批准，却无权查看申请材料。请在材料、身份证号码等字段的「查看范围」中加入这些环节",
-			isIn:      (*Definition).showsPapersToDeciders,
+			isIn:      showsPapersToDeciders,
 		},
 		{
 			templates: []string{"relief"},
 			advice:    "已全额先行救助的办件仍须登记一笔 0 元的发放。请为发放环节添加条件：尚应发放的金额达到 0.01 元",
 			isIn: func(d *Definition) bool {
-				return !d.hasLine(func(l *Line) bool { return l.Name == "pay" && len(l.When) == 0 })
+				return !d.HasLine(func(l *Line) bool { return l.Name == "pay" && len(l.When) == 0 })
 			},
 		},
 		{
 			templates: []string{"subsistence"},
 			advice:    "低保金没有发放环节，因此没有发放表。请参照模板添加开户银行和账号字段，并在按月发放的环节中选定",
-			isIn:      func(d *Definition) bool { return d.recordsPayment() && d.namesBanks() },
+			isIn:      func(d *Definition) bool { return d.RecordsPayment() && namesBanks(d) },
 		},
 		{
 			templates: []string{"allowance", "subsistence"},
 			advice:    "去世后发放的款项不会列入有疑点的付款。请参照模板在登记去世时填写日期，并在付款环节的「资金」中选为停发日期",
 			isIn: func(d *Definition) bool {
-				return d.hasLine(func(l *Line) bool {
+				return d.HasLine(func(l *Line) bool {
 					return l.Ask != nil && l.Ask.Payment != nil && len(l.Ask.Payment.Until) > 0
 				})
 			},
@@ -68,7 +68,7 @@ func revisions() []revision {
 		{
 			templates: []string{"membership"},
 			advice:    "发展党员工作细则（2026年修订）第十六条规定了政审联审。请在政治审查环节的办理说明中写明联审要求",
-			isIn:      func(d *Definition) bool { return d.speaksOf("联审", "联合审查") },
+			isIn:      func(d *Definition) bool { return speaksOf(d, "联审", "联合审查") },
 		},
 		{
 			templates: []string{"membership"},
@@ -79,18 +79,18 @@ func revisions() []revision {
 			templates: []string{"membership"},
 			advice:    "培养考察期已改为自确定为积极分子的实际日期起算，线下已开始的可以补录。请参照模板添加日期字段并修改等待步骤",
 			isIn: func(d *Definition) bool {
-				return !d.hasLine(func(l *Line) bool { return l.Name == "first_half" && l.lastDayField() == "" })
+				return !d.HasLine(func(l *Line) bool { return l.Name == "first_half" && lastDayField(*l) == "" })
 			},
 		},
 		{
 			templates: []string{"subsistence", "relief"},
 			advice:    "社会救助法第四十条要求申请人报告刚性支出。请在申请表中增加这项内容",
-			isIn:      func(d *Definition) bool { return d.speaksOf("刚性支出") },
+			isIn:      func(d *Definition) bool { return speaksOf(d, "刚性支出") },
 		},
 		{
 			templates: []string{"subsistence"},
 			advice:    "社会救助法第四十八条要求调减或停发前听取保障对象的意见。请在核查和调整环节的办理说明中写明",
-			isIn:      func(d *Definition) bool { return d.speaksOf("听取", "申辩") },
+			isIn:      func(d *Definition) bool { return speaksOf(d, "听取", "申辩") },
 		},
 		{
 			templates: []string{"subsistence"},
@@ -100,41 +100,41 @@ func revisions() []revision {
 		{
 			templates: []string{"relief"},
 			advice:    "社会救助法第五十条规定，先行救助的事后补充说明情况。请允许社区以说明代替补办评议手续",
-			isIn:      func(d *Definition) bool { return d.speaksOf("补充说明") },
+			isIn:      func(d *Definition) bool { return speaksOf(d, "补充说明") },
 		},
 		{
 			templates: []string{"deliberation", "lift"},
 			advice:    "已有异议被认定成立时，模板不再允许答复“异议不成立”。请改用模板中处理异议的环节",
 			isIn: func(d *Definition) bool {
-				return d.Expand().hasAnswer(func(a Answer) bool { return a.Answer == Unfounded })
+				return d.Expand().HasAnswer(func(a Answer) bool { return a.Answer == Unfounded })
 			},
 		},
 		{
 			templates: []string{"pairing"},
 			advice:    "半年检查和协议期已改为自签订日期起算，协议到期后不再计为结对中。请参照模板修改这两处",
 			isIn: func(d *Definition) bool {
-				return d.hasLine(func(l *Line) bool { return l.Wait != nil && l.Wait.Until != "" })
+				return d.HasLine(func(l *Line) bool { return l.Wait != nil && l.Wait.Until != "" })
 			},
 		},
 		{
 			templates: []string{"report"},
 			advice:    "网格员办理一般报事的期限已由 24 小时改为 2 个工作日，休息日不再计时。请参照模板修改网格员和社区两个环节的期限",
-			isIn:      func(d *Definition) bool { return !d.Stage("grid").usuallyCountsHours() },
+			isIn:      func(d *Definition) bool { return !usuallyCountsHours(d.Stage("grid")) },
 		},
 	}
 }
 
 // Outdated returns advice on each change of substance that d's template has had since d was copied, and that d lacks.
-func (d *Definition) Outdated() (advice []string) {
-	origin, current := d.originAndCurrent()
+func Outdated(d *Definition) (advice []string) {
+	origin, current := OriginAndCurrent(d)
 	if origin == nil {
 		return nil
 	}
 
-	isOlder := d.predates(origin)
+	isOlder := predates(d, origin)
 	for _, l := range current.Lines() {
-		if l.isNoticeable() && (isOlder || !origin.hasStepOf(current, l)) && !d.hasStepOf(current, l) {
-			advice = append(advice, current.describeAddedStep(l))
+		if isNoticeable(*l) && (isOlder || !hasStepOf(origin, current, l)) && !hasStepOf(d, current, l) {
+			advice = append(advice, describeAddedStep(current, l))
 		}
 	}
 	for _, r := range revisions() {
@@ -148,39 +148,39 @@ func (d *Definition) Outdated() (advice []string) {
 
 // predates reports whether d was copied before the edition origin existed, because it lacks the meanings or payments
 // that origin declares. What d lacks of origin was then not removed by its district.
-func (d *Definition) predates(origin *Definition) bool {
-	return !d.DeclaresMeanings() || (origin.declaresMoney() && !d.declaresMoney())
+func predates(d *Definition, origin *Definition) bool {
+	return !d.DeclaresMeanings() || (origin.DeclaresMoney() && !d.DeclaresMoney())
 }
 
 // isNoticeable reports whether l gives somebody a task, a notice or a letter.
-func (l Line) isNoticeable() bool { return l.Ask != nil || l.Show != nil || l.Issue != nil }
+func isNoticeable(l Line) bool { return l.Ask != nil || l.Show != nil || l.Issue != nil }
 
 // hasStepOf reports whether d has the line l of template. A notice or letter that d has added on its own counts
 // whatever it is called, but a notice must last as long as the law demands.
-func (d *Definition) hasStepOf(template *Definition, l *Line) bool {
+func hasStepOf(d *Definition, template *Definition, l *Line) bool {
 	names := matchCounterparts(template, d)
-	return d.hasLine(func(mine *Line) bool {
+	return d.HasLine(func(mine *Line) bool {
 		isSameKind := (l.Show != nil && mine.Show != nil) || (l.Issue != nil && mine.Issue != nil)
 		standsIn := isSameKind && names[l.Name] == "" && names.templateName(mine.Name) == ""
-		return (names[l.Name] == mine.Name || standsIn) && mine.Show.lastsAsLongAs(l.Show)
+		return (names[l.Name] == mine.Name || standsIn) && lastsAsLongAs(mine.Show, l.Show)
 	})
 }
 
 // lastsAsLongAs reports whether n keeps the period of model, if the law fixes one. Either may be nil.
-func (n *Notice) lastsAsLongAs(model *Notice) bool {
+func lastsAsLongAs(n *Notice, model *Notice) bool {
 	if model == nil || model.For == nil || !model.For.Fixed {
 		return true
 	}
 	return n != nil && n.For != nil && isNeverShorter(*n.For, *model.For)
 }
 
-func (d *Definition) describeAddedStep(l *Line) string {
+func describeAddedStep(d *Definition, l *Line) string {
 	basis := cmp.Or(cmp.Or(l.Ask, &Stage{}).Basis.Text, cmp.Or(l.Show, &Notice{}).Basis.Text)
-	return "模板新增了" + d.displayName(l.Name) + textIf(basis != "", "（"+basis+"）") + "。请参照模板添加"
+	return "模板新增了" + d.DisplayName(l.Name) + textIf(basis != "", "（"+basis+"）") + "。请参照模板添加"
 }
 
 // speaksOf reports whether a field or the instruction of a stage has one of words.
-func (d *Definition) speaksOf(words ...string) bool {
+func speaksOf(d *Definition, words ...string) bool {
 	texts := slicex.Map(d.Form, func(f Field) string { return f.Title + "\n" + f.Help })
 	for _, l := range d.Lines() {
 		if l.Ask != nil {
@@ -193,7 +193,7 @@ func (d *Definition) speaksOf(words ...string) bool {
 }
 
 // usuallyCountsHours reports whether s, which may be nil, has a period in hours where no condition gives it another.
-func (s *Stage) usuallyCountsHours() bool {
+func usuallyCountsHours(s *Stage) bool {
 	return s != nil && slices.ContainsFunc(s.Within, func(p Period) bool {
 		return len(p.When) == 0 && p.Unit == calendar.Hour
 	})

@@ -15,7 +15,7 @@ import (
 const accused procedure.PartyKind = "accused"
 
 // Parties returns the parties to a case: the community that a discreet case may complain of, or none.
-func (i intake) Parties(_ context.Context, form []byte) ([]procedure.Party, error) {
+func (i FormIntake) Parties(_ context.Context, form []byte) ([]procedure.Party, error) {
 	class := i.Definition.Classify(form)
 	if !class.Discreet || class.Community == "" {
 		return nil, nil
@@ -34,7 +34,7 @@ func (d *Definition) recusedParties(seat procedure.Seat) []procedure.PartyKind {
 
 // Concerned returns the codes of the communities that a form names in Definition.Concerned, or nil if there
 // is no such field.
-func (i intake) Concerned(raw []byte) []string {
+func (i FormIntake) Concerned(raw []byte) []string {
 	var form map[string]json.RawMessage
 	var one string
 	var several []string

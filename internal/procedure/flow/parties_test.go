@@ -15,7 +15,7 @@ func TestAComplaintExcludesItsCommunity(t *testing.T) {
 	gridWorker := procedure.Person{User: "grid", Units: []string{"0101"}}
 
 	recused := func(topic, stage string) bool {
-		parties, err := p.Intake(district{}).Parties(t.Context(), []byte(`{"topic":"`+topic+`","community":"0101"}`))
+		parties, err := p.Intake(SampleDistrict{}).Parties(t.Context(), []byte(`{"topic":"`+topic+`","community":"0101"}`))
 		require.NoError(t, err)
 		s, _ := p.Procedure.Stage(stage)
 		return procedure.NewRecusal(procedure.ResidentOf("XW"), false, s.Excludes, parties).

@@ -11,7 +11,7 @@ import (
 )
 
 func warnsOfPersonalData(d *Definition) bool {
-	warnings := d.Expand().Warnings(func(procedure.Seat) (int, int) { return 1, 0 })
+	warnings := Warnings(d.Expand(), func(procedure.Seat) (int, int) { return 1, 0 })
 	return slices.ContainsFunc(warnings, func(w Flaw) bool { return w.Code == "private.open" })
 }
 
@@ -41,7 +41,7 @@ func TestOpenPersonalData_Readers(t *testing.T) {
 	require.True(t, warnsOfPersonalData(d))
 	d.Confined = true
 	require.False(t, warnsOfPersonalData(d), "only those who handle the case see it")
-	d.insert("done", Line{Name: "shown", Show: &Notice{Title: "公告", Text: "{people}"}})
+	Insert(d, "done", Line{Name: "shown", Show: &Notice{Title: "公告", Text: "{people}"}})
 	require.True(t, warnsOfPersonalData(d))
 }
 

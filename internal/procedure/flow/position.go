@@ -88,12 +88,13 @@ func (t *Track) Move(list []Line, next Walk, r Result) {
 	t.Walk = next
 }
 
-func (t *Track) findDone(line string) *Done {
+// FindDone returns what the track remembers of a line that is done, or nil.
+func (t *Track) FindDone(line string) *Done {
 	return findFirst(t.Done, func(d Done) bool { return d.Line == line })
 }
 
-// passedIndexes returns the indexes of the lines that led to the walk's position or end, in order.
-func (t *Track) passedIndexes() (places []int) {
+// PassedIndexes returns the indexes of the lines that led to the walk's position or end, in order.
+func (t *Track) PassedIndexes() (places []int) {
 	places = slicex.Map(t.Walk.Path, func(v Visit) int { return v.At })
 	if t.Walk.Out != "" {
 		places = append(places, t.Walk.At)
@@ -104,8 +105,4 @@ func (t *Track) passedIndexes() (places []int) {
 // Clock returns the running clock with the given name, or nil.
 func (p Position) Clock(name string) *RunningClock {
 	return findFirst(p.Clocks, func(k RunningClock) bool { return k.Name == name })
-}
-
-func (p Position) isOverdue(k *RunningClock) bool {
-	return k != nil && !k.Held && !p.Now.Before(k.Deadline.Due)
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/finance"
 )
 
 // Published is one version of a definition in a district. It is immutable; a case keeps the version it started with.
@@ -45,7 +46,7 @@ func Publish(text []byte, district string, kind procedure.Kind, version int) (*P
 
 	p.Graph = d.Flowchart()
 	p.Schema = objectSchema(d.Name, d.formMembers(), d.TriagedFields()...)
-	p.UI = mustMarshal(d.layoutHints())
+	p.UI = MustMarshal(d.layoutHints())
 	return &Published{Source: &source, Definition: d, Text: text, Procedure: p}, nil
 }
 
@@ -55,14 +56,14 @@ func objectSchema(title string, fields []Field, triaged ...string) json.RawMessa
 	var properties [][]byte
 	required := []string{}
 	for _, f := range fields {
-		property := mustMarshal(map[string]any{f.Name: f.schema()})
+		property := MustMarshal(map[string]any{f.Name: f.schema()})
 		properties = append(properties, property[1:len(property)-1])
 		if f.isMandatory() && f.isAlwaysAsked() && !slices.Contains(triaged, f.Name) {
 			required = append(required, f.Name)
 		}
 	}
 
-	return mustMarshal(map[string]any{
+	return MustMarshal(map[string]any{
 		"title":                title,
 		"type":                 "object",
 		"additionalProperties": false,
@@ -95,11 +96,11 @@ func (f Field) schema() map[string]any {
 
 	switch f.Type {
 	case procedure.FieldText, procedure.FieldLong, procedure.FieldPhone:
-		s["maxLength"] = f.limit()
+		s["maxLength"] = f.Limit()
 	case procedure.FieldNumber, procedure.FieldMoney:
 		s["type"] = "integer"
 		s["minimum"] = f.Least
-		s["maximum"] = f.limit()
+		s["maximum"] = f.Limit()
 		if f.Places > 0 || f.Unit != "" {
 			s["places"], s["unit"] = f.Places, f.Unit
 		}
@@ -109,13 +110,13 @@ func (f Field) schema() map[string]any {
 		s["items"] = one
 		s["uniqueItems"] = true
 		s["minItems"] = f.Least
-		s["maxItems"] = f.limit()
+		s["maxItems"] = f.Limit()
 	case procedure.FieldRows:
 		row := objectSchema(f.Title, f.Columns)
 		s["type"] = "array"
 		s["items"] = row
 		s["minItems"] = f.Least
-		s["maxItems"] = f.limit()
+		s["maxItems"] = f.Limit()
 	case procedure.FieldDate:
 		s["format"] = "date"
 	case procedure.FieldYes:
@@ -124,7 +125,7 @@ func (f Field) schema() map[string]any {
 		s["type"] = "array"
 		s["items"] = map[string]any{"type": "string"}
 		s["uniqueItems"] = true
-		s["maxItems"] = f.limit()
+		s["maxItems"] = f.Limit()
 	case procedure.FieldChoice:
 		var choices []map[string]string
 		for _, c := range f.Choices {
@@ -218,7 +219,7 @@ func (d *Definition) layoutHints() map[string]any {
 	if len(anywhere) > 0 {
 		hints["anywhere"] = anywhere
 	}
-	if d.hasLine(func(l *Line) bool {
+	if d.HasLine(func(l *Line) bool {
 		return slices.Contains(l.Ask.RevisedFields(), d.Concerned)
 	}) {
 		hints["movable"] = d.Concerned
@@ -255,8 +256,8 @@ func (f Field) widget() string {
 // widget is Field.widget, except that a field which names a register's row gets the control that
 // suggests existing names.
 func (d *Definition) widget(f Field) string {
-	e := findFirst(d.registerEntries(), func(e Entry) bool { return e.Fields[0] == f.Name && d.mergesByName(e) })
-	if e != nil && !f.hasChoices() {
+	e := findFirst(d.RegisterEntries(), func(e Entry) bool { return e.Fields[0] == f.Name && d.mergesByName(e) })
+	if e != nil && !f.HasChoices() {
 		return "register:" + e.Register
 	}
 	return f.widget()
@@ -265,10 +266,11 @@ func (d *Definition) widget(f Field) string {
 // mergesByName reports whether entries with the same name share one row of e's register. Only then does a form suggest
 // names and take values from the row.
 func (d *Definition) mergesByName(e Entry) bool {
-	return d.hasColumns(e) && d.Row(e).WithDefaults().Key == procedure.KeyName
+	return d.HasColumns(e) && d.Row(e).WithDefaults().Key == procedure.KeyName
 }
 
-func (d *Definition) registerEntries() (all []Entry) {
+// RegisterEntries returns the entries that the lines of d write into registers.
+func (d *Definition) RegisterEntries() (all []Entry) {
 	for _, l := range d.Lines() {
 		if l.Enter != nil {
 			all = append(all, *l.Enter)
@@ -295,4 +297,18 @@ func (d *Definition) askingConditions(f Field) map[string]any {
 		when[t.Of] = titles
 	}
 	return when
+}
+
+// listNameFields returns the dotted paths of those fields and columns whose titles say that they name a person.
+func listNameFields(fields []Field) (paths []string) {
+	for _, f := range fields {
+		isName := procedure.Column{Title: f.Title}.NamesPerson() || finance.FieldTitle(f.Title).NamesPayee()
+		if isName && f.Type == procedure.FieldText {
+			paths = append(paths, f.Name)
+		}
+		for _, column := range listNameFields(f.Columns) {
+			paths = append(paths, f.Name+"."+column)
+		}
+	}
+	return paths
 }

@@ -25,7 +25,7 @@ func (d *Definition) markApplicantRecusal(p *procedure.Procedure) {
 	for i := range p.Stages {
 		s := &p.Stages[i]
 		line := d.Line(s.Name)
-		if !p.CanBeOpenedFor(s.Seat.Role) || line == nil || !isHumanStage(line) || line == d.triageLine() {
+		if !p.CanBeOpenedFor(s.Seat.Role) || line == nil || !IsHumanStage(line) || line == d.TriageLine() {
 			continue
 		}
 		other := func(o procedure.Stage) bool { return o.Seat.Role != s.Seat.Role }
@@ -48,18 +48,18 @@ func (d *Definition) markApplicantRecusal(p *procedure.Procedure) {
 func (d *Definition) markSoleApprovals(p *procedure.Procedure) {
 	isIndependent := func(l *Line) bool {
 		s, _ := p.Stage(l.Name)
-		return l.Open != nil || (asksConsent(l) && excludesFiler(*p, s))
+		return l.Open != nil || (AsksConsent(l) && ExcludesFiler(*p, s))
 	}
 	for i, s := range slices.Backward(p.Stages) {
 		own := d.Stage(s.Name)
-		if own == nil || excludesFiler(*p, s) {
+		if own == nil || ExcludesFiler(*p, s) {
 			continue
 		}
-		overrules := slices.ContainsFunc(own.Answers, func(a Answer) bool { return a.Overrules && own.decidesCase(a) })
+		overrules := slices.ContainsFunc(own.Answers, func(a Answer) bool { return a.Overrules && own.DecidesCase(a) })
 		consents := slices.ContainsFunc(own.Answers, func(a Answer) bool {
-			return a.Means == MeansConsent && own.decidesCase(a)
+			return a.Means == MeansConsent && own.DecidesCase(a)
 		})
-		updates := !own.Anytime && !own.Who.isFiler() && d.findUpdatedAmount(own) != nil
+		updates := !own.Anytime && !own.Who.IsFiler() && d.FindUpdatedAmount(own) != nil
 		if overrules || updates || (consents && d.canApproveAlone(s.Name, isIndependent)) {
 			p.Stages[i].Judges = true
 		}
@@ -70,21 +70,21 @@ func (d *Definition) markSoleApprovals(p *procedure.Procedure) {
 // line for which isIndependent returns true. Conditions may come out either way. A correction leads back only to a line
 // that the case has passed, so it opens no further path.
 func (d *Definition) canApproveAlone(stage string, isIndependent func(*Line) bool) bool {
-	g := newGraph(d, nil)
-	closed := func(a arc) bool {
+	g := NewControlGraph(d, nil)
+	closed := func(a Arc) bool {
 		l := a.from.line
-		if a.done && (isIndependent(l) || isApproval(l)) {
+		if a.done && (isIndependent(l) || IsApproval(l)) {
 			return true
 		}
 		returnsFromCorrection := a.returns && l.Ask.Corrects
 		return returnsFromCorrection && !slices.Contains(l.Ask.Back, a.to.line.Name)
 	}
-	needsConsent := func(v *vertex) bool { return isApproval(v.line) && v.line.Unapproved == "" }
-	return g.search("", closed).find(stage) != nil && slices.ContainsFunc(g.search(stage, closed).order, needsConsent)
+	needsConsent := func(v *Vertex) bool { return IsApproval(v.line) && v.line.Unapproved == "" }
+	return g.Search("", closed).Find(stage) != nil && slices.ContainsFunc(g.Search(stage, closed).order, needsConsent)
 }
 
-// excludesFiler reports whether the filer is recused from a stage, in whichever post he has filed.
-func excludesFiler(p procedure.Procedure, s procedure.Stage) bool {
+// ExcludesFiler reports whether the filer is recused from a stage, in whichever post he has filed.
+func ExcludesFiler(p procedure.Procedure, s procedure.Stage) bool {
 	mayAnswer := func(filedAs procedure.Role) bool { return !p.ExcludesApplicant(s, filedAs) }
 	return !mayAnswer(p.Initiator) && !slices.ContainsFunc(p.Also, mayAnswer)
 }
@@ -112,7 +112,7 @@ func markCallBacks(stages []procedure.Stage) {
 func (d *Definition) resubmits(stage *Line) bool {
 	return stage.Ask.Corrects && slices.ContainsFunc(stage.Ask.Answers, func(a Answer) bool {
 		to := d.Line(a.Then)
-		return a.Then == Back || (to != nil && to.Ask != nil && d.isLater(stage.Name, a.Then))
+		return a.Then == Back || (to != nil && to.Ask != nil && d.IsLater(stage.Name, a.Then))
 	})
 }
 
@@ -130,7 +130,7 @@ func (d *Definition) choosesEnd(stage *Line) bool {
 	last := !slices.ContainsFunc(ends, func(reached []*Line) bool { return len(reached) == 0 })
 	for i, a := range answers {
 		differs := func(end *Line) bool { return !slices.Contains(ends[i], end) }
-		if (last || a.isConsent()) && slices.ContainsFunc(slices.Concat(ends...), differs) {
+		if (last || a.IsConsent()) && slices.ContainsFunc(slices.Concat(ends...), differs) {
 			return true
 		}
 	}

@@ -191,10 +191,10 @@ func TestACorrectionThatMayBeGivenUpStaysWithTheApplicant(t *testing.T) {
 // A correction leads back only to lines that the case has passed, so it is no way around the second approval.
 func TestAFirstCheckThatCanAskForACorrectionStaysWithTheFiler(t *testing.T) {
 	t.Parallel()
-	d, first := newApplication(), newApproval("first")
+	d, first := NewApplication(), NewApproval("first")
 	first.Ask.Who, first.Ask.Supplement = Who{Role: procedure.CommunityDirector, At: "communities"}, &Supplement{}
-	d.insert("review", first)
-	d.insert("done", Line{Name: "decision", Issue: &Issue{Title: "决定书", Text: "{reason}"}})
+	Insert(d, "review", first)
+	Insert(d, "done", Line{Name: "decision", Issue: &Issue{Title: "决定书", Text: "{reason}"}})
 	isRecused := func() bool {
 		p := d.Procedure()
 		s, _ := p.Stage("first")

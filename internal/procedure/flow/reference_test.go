@@ -109,7 +109,7 @@ func TestTheExamplesOfTheReferencePassTheChecker(t *testing.T) {
 		more, err := Read([]byte("format: 7\n" + example))
 		require.NoError(t, err, verb)
 		d.Form, d.Clocks = append(d.Form, more.Form...), more.Clocks
-		d.insert("done", more.Order...)
+		Insert(d, "done", more.Order...)
 		require.Empty(t, Check(d).Flaws, verb)
 		_, err = Publish(d.Text(), "XW", "xw-own", 1)
 		require.NoError(t, err, verb)

@@ -19,14 +19,14 @@ type Written struct {
 
 // Registers returns, for each register that the definition writes into, the columns and states that it writes.
 func (d *Definition) Registers() (all []Written) {
-	entries := d.registerEntries()
+	entries := d.RegisterEntries()
 	for _, e := range entries {
-		if !d.hasColumns(e) || slices.ContainsFunc(all, func(w Written) bool { return w.Register == e.Register }) {
+		if !d.HasColumns(e) || slices.ContainsFunc(all, func(w Written) bool { return w.Register == e.Register }) {
 			continue
 		}
 		var fields, states []string
 		for _, step := range entries {
-			if step.Register == e.Register && d.hasColumns(step) && step.Fields[0] == e.Fields[0] {
+			if step.Register == e.Register && d.HasColumns(step) && step.Fields[0] == e.Fields[0] {
 				fields = appendMissing(fields, step.Fields...)
 				states = appendMissing(states, step.State, step.Otherwise)
 			}
@@ -40,7 +40,7 @@ func (d *Definition) Registers() (all []Written) {
 // CheckPast returns findings for values that are imported into a register without a case. No field is required and no
 // day has to lie ahead. It skips values that cannot be decoded, single choices, units, rows and attachments.
 func (d *Definition) CheckPast(values map[string]json.RawMessage, today calendar.Date) []procedure.Finding {
-	r := &formReader{intake: intake{Published: &Published{Definition: d}}, today: today}
+	r := &FormReader{FormIntake: FormIntake{Published: &Published{Definition: d}}, today: today}
 	for _, f := range d.Form {
 		v, err := f.parseValue(values[f.Name])
 		if err != nil || v.Is == "" {
@@ -51,7 +51,7 @@ func (d *Definition) CheckPast(values map[string]json.RawMessage, today calendar
 		case procedure.FieldText, procedure.FieldLong, procedure.FieldPhone:
 			r.checkText(f, v.Is)
 		case procedure.FieldNumber, procedure.FieldMoney:
-			r.checkNumber(f, v.Is)
+			r.CheckNumber(f, v.Is)
 		case procedure.FieldChoices:
 			r.checkChoices(f, v)
 		case procedure.FieldID:
@@ -59,14 +59,14 @@ func (d *Definition) CheckPast(values map[string]json.RawMessage, today calendar
 		case procedure.FieldAccount:
 			r.checkAccount(f, v.Is)
 		case procedure.FieldDate:
-			if v.Is < r.values.Get(f.Within).Is {
+			if v.Is < r.Values.Get(f.Within).Is {
 				r.addError("form.within", f, "「%s」不得早于「%s」", f.Title, d.Field(f.Within).Title)
 			} else if f.Happened != "" && v.Is > today.String() {
 				r.addError("form.date", f, "「%s」不得晚于今天", f.Title)
 			}
 		}
 
-		r.values = append(r.values, v)
+		r.Values = append(r.Values, v)
 	}
-	return r.findings
+	return r.Findings
 }

@@ -23,13 +23,8 @@ type Reopening struct {
 // reopenedPrefix begins the title of a reopened case, which every list and message shows.
 const reopenedPrefix = "【重办】"
 
-// isRevisable reports whether some answer revises fields of the filing (更正).
-func (d *Definition) isRevisable() bool {
-	return d.hasLine(func(l *Line) bool { return len(l.Ask.RevisedFields()) > 0 })
-}
-
 // Joins reports whether some answer joins a case to another.
-func (d *Definition) Joins() bool { return d.hasAnswer(func(a Answer) bool { return a.Joins }) }
+func (d *Definition) Joins() bool { return d.HasAnswer(func(a Answer) bool { return a.Joins }) }
 
 // Lapses reports whether the stage ends unanswered when its period is over, in a case with these values.
 func (s *Stage) Lapses(values Values) bool { return s.Silence != "" && values.Hold(s.SilenceWhen) }
@@ -99,11 +94,11 @@ func (d *Definition) ReopenedForm(old []byte, number, reason string) (json.RawMe
 
 // obsoleteFields returns the filed fields that a revision makes obsolete, each set to nil for removal: consent to pass
 // on a telephone number does not hold for a complaint.
-func (r *formReader) obsoleteFields() map[string]any {
+func (r *FormReader) obsoleteFields() map[string]any {
 	revised, removed := r.Definition.Stage(r.who.Stage).RevisedFields(), map[string]any{}
 	for _, f := range r.Definition.Form {
 		if slices.ContainsFunc(f.When, func(t Test) bool { return slices.Contains(revised, t.Of) }) &&
-			!r.values.Hold(f.When) {
+			!r.Values.Hold(f.When) {
 			removed[f.Name] = nil
 		}
 	}
@@ -139,21 +134,21 @@ func (s *Stage) compileReporting(out *procedure.Stage) {
 
 // addReportingStatements appends the descriptions of the settings for emergencies and reopening, for Differences.
 func (d *Definition) addReportingStatements(all *statements) {
-	all.add("10", "紧急事项", d.describeTests(d.Urgent))
+	all.add("10", "紧急事项", d.DescribeTests(d.Urgent))
 	words := ""
 	if r := d.Reopen; r != nil {
-		words = "办结后 " + r.Within.Length().String() + "内，勾选" + d.fieldDisplayName(r.Mark) + "，情况说明填入" +
-			d.fieldDisplayName(r.Reason)
+		words = "办结后 " + r.Within.Length().String() + "内，勾选" + d.FieldDisplayName(r.Mark) + "，情况说明填入" +
+			d.FieldDisplayName(r.Reason)
 	}
 	all.add("11", "居民要求重办", words)
 	all.add("13", "待分派",
-		textIf(d.Triage != "", "对接系统未提供的字段由首个环节补填，并勾选"+d.fieldDisplayName(d.Triage)))
+		textIf(d.Triage != "", "对接系统未提供的字段由首个环节补填，并勾选"+d.FieldDisplayName(d.Triage)))
 }
 
 func (d *Definition) describeRevisionOrJoin(a Answer) []string {
 	switch {
 	case len(a.Revises) > 0:
-		return []string{"更正" + joinWords(a.Revises, d.fieldDisplayName)}
+		return []string{"更正" + joinWords(a.Revises, d.FieldDisplayName)}
 	case a.Joins:
 		return []string{"随所并入的办件办结；撤销并案时"}
 	}

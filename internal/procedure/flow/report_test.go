@@ -35,7 +35,7 @@ func TestMistakesInReporting(t *testing.T) {
 	} {
 		d := Template("report")
 		c.plant(d)
-		require.Contains(t, codes(Check(d).Flaws), c.found, i)
+		require.Contains(t, Codes(Check(d).Flaws), c.found, i)
 	}
 }
 

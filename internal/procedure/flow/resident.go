@@ -3,7 +3,6 @@ package flow
 import (
 	"slices"
 
-	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
 )
 
@@ -16,8 +15,8 @@ const (
 	Opposed   procedure.Answer = "opposed"
 )
 
-// objectionStage names the stage to which objections to a line lead, or "" if it takes none.
-func (l Line) objectionStage() string {
+// ObjectionStage names the stage to which objections to a line lead, or "" if it takes none.
+func (l Line) ObjectionStage() string {
 	if l.Show == nil {
 		return ""
 	}
@@ -27,7 +26,7 @@ func (l Line) objectionStage() string {
 // indexAfterDisplay returns the index of the line to run after the display list[at]: its objection stage if result is
 // Opposed, and otherwise the next line that is not that stage.
 func indexAfterDisplay(list []Line, at int, result procedure.Answer) int {
-	stage := lineIndex(list, list[at].objectionStage())
+	stage := LineIndex(list, list[at].ObjectionStage())
 	switch {
 	case result == Opposed:
 		return stage
@@ -39,15 +38,11 @@ func indexAfterDisplay(list []Line, at int, result procedure.Answer) int {
 
 func (d *Definition) objectionStages() (stages []string) {
 	for _, l := range d.Lines() {
-		if l.objectionStage() != "" {
-			stages = append(stages, l.objectionStage())
+		if l.ObjectionStage() != "" {
+			stages = append(stages, l.ObjectionStage())
 		}
 	}
 	return stages
-}
-
-func (s *Stage) isCorrectedByResident() bool {
-	return s.Corrects && slices.ContainsFunc(s.Answers, func(a Answer) bool { return a.Resident != "" })
 }
 
 // ResidentFields returns the fields that a resident fills in, and the computed ones that the resident may see.
@@ -73,7 +68,7 @@ func (d *Definition) IsReadToCorrect(field string) bool {
 // declare its meanings.
 func (d *Definition) DescribeExecution() string {
 	phases := slices.DeleteFunc(d.Lines(), func(l *Line) bool { return l.Phase == "" })
-	if !d.DeclaresMeanings() || len(phases) != 1 || len(variablesIn(phases[0].Phase)) > 0 {
+	if !d.DeclaresMeanings() || len(phases) != 1 || len(VariablesIn(phases[0].Phase)) > 0 {
 		return "已批准，正在执行。"
 	}
 	return procedure.FullStop(phases[0].Phase)
@@ -106,76 +101,21 @@ func (d *Definition) DescribeRequest(stage string, answer procedure.Answer) stri
 
 // RoutingFields returns the fields in d.Discreet and d.Concerned. They decide who may see the case, so a resident
 // cannot correct them.
-func (d *Definition) RoutingFields() []string { return append(namesIn(d.Discreet...), d.Concerned) }
-
-// checkObjections checks that the objections to a notice reach a stage which cannot be left without replying to them.
-func (c *checker) checkObjections(list []Line, l Line, in listContext) {
-	if l.objectionStage() == "" {
-		return
-	}
-	at := lineIndex(list, l.objectionStage())
-	switch {
-	case l.Show.For == nil || l.Show.For.Unit == calendar.Hour:
-		c.addFlaw("objections", "仅设有公示期的公告可受理异议，且公示期不得按小时计算")
-	case in.parallel:
-		c.addFlaw("objections", "同时办理分支内的公示无法受理异议，请将其移出分支")
-	case at < 0 || list[at].Ask == nil:
-		c.addFlaw("objections", "请选择异议核查环节，该环节须与公示位于同一层级")
-	case len(list[at].When) > 0 || list[at].Ask.Silence != "" || len(list[at].Ask.Back) > 0:
-		c.addFlaw("objections", "%s须逐条答复异议，不得设置条件、退回或到期自动流转",
-			c.d.displayName(list[at].Name))
-	case list[at].Ask.isCorrectedByResident() ||
-		(list[at].Ask.Sign != procedure.Single && list[at].Ask.Sign != procedure.Any):
-		c.addFlaw("objections", "%s负责核查异议，须由单个岗位办理，不得会签或由申请人本人办理",
-			c.d.displayName(list[at].Name))
-	}
-}
-
-// checkResidentAnswer checks an answer that the resident reads or gives, or that asks the resident for a correction.
-func (c *checker) checkResidentAnswer(list []Line, i int, a Answer) {
-	l, to := list[i], c.d.Line(a.Then)
-	if a.Then == "" && i+1 < len(list) {
-		to = &list[i+1]
-	}
-
-	leadsToOtherStage := to != nil && to.Name != l.Name && len(to.When) == 0 && to.Ask != nil
-	tellsWhy := a.Told && a.Opinion
-	switch {
-	case (a.Told || a.Resident != "") && !c.d.Public:
-		c.addFlaw("answer.resident", "「%s」：仅居民提交的事项可告知居民或由居民答复", a.Label)
-	case a.Resident != "" && (a.Names != nil || a.Attachment || l.Ask.Sign != procedure.Single):
-		c.addFlaw("answer.resident", "「%s」：居民作出的答复不得派单、会签或要求附件；如需补充材料，请使用申请表的材料字段",
-			a.Label)
-	case a.Resident != "" && len(c.d.fieldsAskedAt(l.Name)) > 0:
-		c.addFlaw("answer.resident", "「%s」：居民仅可修改本人的申请表，本环节不得另设字段", a.Label)
-	case leadsToOtherStage && to.Ask.isCorrectedByResident() && !tellsWhy:
-		c.addFlaw("answer.resident", "「%s」将交由居民补正，须设为填写意见并告知居民", a.Label)
-	}
-}
-
-// exploreDisplay extends the path t by the display l, once Unopposed and once Opposed, and calls after with each path.
-func (e *explorer) exploreDisplay(l Line, t trail, after func(trail, Result)) {
-	for n, result := range []procedure.Answer{Unopposed, Opposed} {
-		r := Result{Answer: result}
-		after(t.followedBy(trail{
-			state:     t.state,
-			steps:     []Step{{Line: l.Name, Result: r}},
-			marks:     []string{answerMark(l, n, string(result))},
-			takesTime: true,
-		}), r)
-	}
-}
+func (d *Definition) RoutingFields() []string { return append(NamesIn(d.Discreet...), d.Concerned) }
 
 // describeObjections returns the clause on objections that follows the description of a display.
 func (d *Definition) describeObjections(l Line) string {
 	if l.Show.Hearing != nil {
 		return d.describeHearing(l.Show.Hearing)
 	}
-	if l.objectionStage() == "" {
+	if l.ObjectionStage() == "" {
 		return ""
 	}
-	if s := d.Stage(l.objectionStage()); s != nil {
+	if s := d.Stage(l.ObjectionStage()); s != nil {
 		return "；有异议的，期满后交「" + s.Title + "」"
 	}
 	return "；受理异议"
 }
+
+// IsResidentField reports whether residents may fill in f: it is a field of the filing in a public procedure.
+func (d *Definition) IsResidentField(f Field) bool { return d.Public && f.At == "" }

@@ -12,7 +12,7 @@ import (
 // complained about.
 func (d *Definition) ResidentPhone() string {
 	phones := slices.DeleteFunc(d.ResidentFields(), func(f Field) bool {
-		return f.Type != procedure.FieldPhone || !d.isResidentField(f)
+		return f.Type != procedure.FieldPhone || !d.IsResidentField(f)
 	})
 	return slicex.First(phones, func(f Field) bool { return f.Name == "phone" || len(phones) == 1 }).Name
 }

@@ -62,14 +62,14 @@ func (r Redo) Concerns(t *Track, list []Line) bool { return r.findFirstVisit(t, 
 
 // findFirstVisit returns how many lines the walk t has passed before the first that r concerns, or -1.
 func (r Redo) findFirstVisit(t *Track, list []Line) int {
-	for n, at := range append(t.passedIndexes(), t.Walk.At) {
+	for n, at := range append(t.PassedIndexes(), t.Walk.At) {
 		if at >= len(list) {
 			continue
 		}
 		if slices.Contains(r.Lines, list[at].Name) {
 			return n
 		}
-		done, lists := t.findDone(list[at].Name), list[at].Lists()
+		done, lists := t.FindDone(list[at].Name), list[at].Lists()
 		if done == nil || list[at].Every != nil {
 			continue
 		}
@@ -88,9 +88,9 @@ func (d *Definition) Rewind(t *Track, list []Line, redo Redo) *Track {
 	kept := redo.findFirstVisit(t, list)
 	next := d.collectStanding(t, list, kept, redo)
 	next.ID, next.Walk.Path = t.ID, slices.Clip(t.Walk.Path[:kept])
-	next.Walk.At = append(t.passedIndexes(), t.Walk.At)[kept]
+	next.Walk.At = append(t.PassedIndexes(), t.Walk.At)[kept]
 	for _, v := range next.Walk.Path {
-		if done := t.findDone(list[v.At].Name); done != nil {
+		if done := t.FindDone(list[v.At].Name); done != nil {
 			next.Done = append(next.Done, *done)
 		}
 		if list[v.At].Name == t.Walk.Aside {
@@ -104,10 +104,10 @@ func (d *Definition) Rewind(t *Track, list []Line, redo Redo) *Track {
 // number of lines at the start of t's path that it leaves out.
 func (d *Definition) collectStanding(t *Track, list []Line, kept int, redo Redo) *Track {
 	next := &Track{Own: t.Own, Walk: Walk{Known: t.Walk.Known}}
-	path := t.passedIndexes()[kept:]
+	path := t.PassedIndexes()[kept:]
 	reached := append(slices.Clip(path), t.Walk.At)
 	for i, at := range reached {
-		if at >= len(list) || t.findDone(list[at].Name) == nil || next.findStanding(list[at].Name) >= 0 {
+		if at >= len(list) || t.FindDone(list[at].Name) == nil || next.findStanding(list[at].Name) >= 0 {
 			continue
 		}
 
@@ -115,7 +115,7 @@ func (d *Definition) collectStanding(t *Track, list []Line, kept int, redo Redo)
 		step := Standing{Line: l.Name}
 		switch lists := l.Lists(); {
 		case l.Every == nil && len(lists) > 0:
-			for n, lane := range t.findDone(l.Name).Inner {
+			for n, lane := range t.FindDone(l.Name).Inner {
 				step.Inner = append(step.Inner,
 					d.collectStanding(lane, lists[min(n, len(lists)-1)], 0, redo.Within(lane)))
 			}
@@ -129,9 +129,9 @@ func (d *Definition) collectStanding(t *Track, list []Line, kept int, redo Redo)
 			step.Result.Go = t.Walk.Out
 		case l.Every != nil && reached[i+1] != at+1:
 			step.Result.Go = list[reached[i+1]].Name
-		case l.objectionStage() != "":
+		case l.ObjectionStage() != "":
 			step.Result.Answer = Unopposed
-			if reached[i+1] == lineIndex(list, l.objectionStage()) {
+			if reached[i+1] == LineIndex(list, l.ObjectionStage()) {
 				step.Result.Answer = Opposed
 			}
 		default:
@@ -227,7 +227,7 @@ func (d *Definition) LapseStanding(t *Track, l Line, filled bool) {
 	if filled {
 		t.Standing = nil
 	}
-	d.lapseReaders(t, l.namesWritten())
+	d.lapseReaders(t, l.NamesWritten())
 }
 
 // LapseEntries drops from t.Standing the lines that write to a register. After a new entry they are then carried out
@@ -242,7 +242,7 @@ func (d *Definition) LapseEntries(t *Track, register string) {
 // KeepStanding returns the standing results of the lines that the version next has unchanged.
 func (d *Definition) KeepStanding(standing []Standing, next *Definition) []Standing {
 	return slices.DeleteFunc(slices.Clone(standing), func(s Standing) bool {
-		return !equalJSON(d.Line(s.Line), next.Line(s.Line))
+		return !EqualJSON(d.Line(s.Line), next.Line(s.Line))
 	})
 }
 
@@ -250,8 +250,8 @@ func (d *Definition) KeepStanding(standing []Standing, next *Definition) []Stand
 func (d *Definition) lapseReaders(t *Track, names []string) {
 	t.Standing = slices.DeleteFunc(slices.Clone(t.Standing), func(s Standing) bool {
 		later := d.Line(s.Line)
-		return later == nil || slices.ContainsFunc(flattenLines([]Line{*later}), func(inner *Line) bool {
-			read := d.namesRead(*inner)
+		return later == nil || slices.ContainsFunc(FlattenLines([]Line{*later}), func(inner *Line) bool {
+			read := d.NamesRead(*inner)
 			if inner.Ask != nil &&
 				slices.Contains([]procedure.Where{
 					procedure.AtStreets, procedure.AtCommunities,
@@ -276,8 +276,8 @@ func (s *Sets) Correct(d *Definition, lanes []CorrectedLane, form Values) {
 	for _, lane := range lanes {
 		for _, v := range lane.Values {
 			s.Cells = slices.DeleteFunc(s.Cells, func(c Cell) bool { return c.Field == v.Name && c.Set == lane.Set })
-			if f := d.Field(v.Name); f.isNumeric() && d.isPerSet(*f) && v.number() != missing {
-				s.Cells = append(s.Cells, Cell{Field: v.Name, Stage: lane.Stage, Set: lane.Set, N: v.number()})
+			if f := d.Field(v.Name); f.IsNumeric() && d.IsPerSet(*f) && v.Number() != NoNumber {
+				s.Cells = append(s.Cells, Cell{Field: v.Name, Stage: lane.Stage, Set: lane.Set, N: v.Number()})
 			}
 		}
 	}
@@ -308,13 +308,13 @@ func (d *Definition) Restate(t *Track, list []Line, r Restatement, totals Values
 		d.Restate(t.Looped, list, r, totals)
 	}
 
-	for _, at := range append(t.passedIndexes(), t.Walk.At) {
-		if at >= len(list) || t.findDone(list[at].Name) == nil {
+	for _, at := range append(t.PassedIndexes(), t.Walk.At) {
+		if at >= len(list) || t.FindDone(list[at].Name) == nil {
 			continue
 		}
 		l := list[at]
 		lists := l.Lists()
-		for i, lane := range t.findDone(l.Name).Inner {
+		for i, lane := range t.FindDone(l.Name).Inner {
 			d.Restate(lane, lists[min(i, len(lists)-1)], r, totals)
 		}
 		if at != t.Walk.At {
@@ -368,7 +368,7 @@ func (d *Definition) LinesDecidedBy(name string) (names []string) {
 	}
 
 	const holds, fails = 1, 2 // bits
-	g := newGraph(d, nil)
+	g := NewControlGraph(d, nil)
 	reachedIf := map[string]int{name: holds, g.after[name]: fails}
 	for _, l := range lines[slices.Index(lines, first):] {
 		results := reachedIf[l.Name]

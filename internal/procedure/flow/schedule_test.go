@@ -92,7 +92,7 @@ func TestScheduledDays(t *testing.T) {
 		}, name)
 	}
 
-	require.True(t, (&Schedule{Every: Yearly, Day: 1}).Next(cal, calendar.DateOf(friday), 10)[9].Provisional)
+	require.True(t, (&Schedule{Every: Yearly, Day: 1}).Next(cal, calendar.DateOf(Friday), 10)[9].Provisional)
 }
 
 // Asked every day, a schedule names each period once, on a working day.
@@ -117,7 +117,7 @@ func TestAScheduleSkipsNoPeriod(t *testing.T) {
 func TestFlawsOfASchedule(t *testing.T) {
 	t.Parallel()
 	scheduled := func() *Definition {
-		d := withFields(Field{Name: "place", Type: procedure.FieldUnit, Level: procedure.Community})
+		d := WithFields(Field{Name: "place", Type: procedure.FieldUnit, Level: procedure.Community})
 		d.Form = []Field{{Name: "matter", Title: "哪一期", Type: procedure.FieldText}, *d.Field("place")}
 		d.Format = Format
 		d.Title = "{place}{matter}"
@@ -164,10 +164,10 @@ func TestFlawsOfASchedule(t *testing.T) {
 			why.When = []Test{{Of: "total", AtLeast: new(int64(0))}}
 			d.Form = append(d.Form, sites, count(0), why)
 		},
-		"子办件的发起岗位": func(d *Definition) { d.insert("done", Line{Name: "vote", Open: &Open{Kind: voteKind}}) },
+		"子办件的发起岗位": func(d *Definition) { Insert(d, "done", Line{Name: "vote", Open: &Open{Kind: VoteKind}}) },
 	} {
 		d := scheduled()
 		plant(d)
-		require.Contains(t, string(mustMarshal(Check(d).Flaws)), says)
+		require.Contains(t, string(MustMarshal(Check(d).Flaws)), says)
 	}
 }

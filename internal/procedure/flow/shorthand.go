@@ -57,7 +57,7 @@ func (l Line) hasShorthand() bool {
 
 // AwaitsApplicant reports whether l, a line of an expanded definition, is the stage at which a Supplement is corrected.
 func (d *Definition) AwaitsApplicant(l Line) bool {
-	return l.Ask != nil && l.Ask.Corrects && strings.HasSuffix(l.Name, supplySuffix) && d.DeclaresMeanings()
+	return l.Ask != nil && l.Ask.Corrects && strings.HasSuffix(l.Name, SupplySuffix) && d.DeclaresMeanings()
 }
 
 // WasIncomplete reports whether the answers in known are only those of one stage and of the correction that it has
@@ -70,35 +70,8 @@ func (d *Definition) WasIncomplete(known Values) bool {
 	return len(answered) == 2 && slices.ContainsFunc(answered, isCorrection)
 }
 
-// checkShorthands adds a flaw for each shorthand of d, which is not expanded, that stands where its
-// lines could not work.
-func (c *checker) checkShorthands() {
-	for _, l := range c.d.Lines() {
-		c.locateAtLine(*l)
-		if l.Show != nil && l.Show.Hearing != nil && l.Show.Objections != "" {
-			c.addFlaw("objections", "异议仅可由一个环节核查，hearing 和 objections 请仅保留一项")
-		}
-		if l.Ask == nil || l.Ask.Supplement == nil {
-			continue
-		}
-
-		switch s := l.Ask; {
-		case (s.Sign != procedure.Single && s.Sign != procedure.Any) || s.System != "" || c.d.isInRepetition(l.Name):
-			c.addFlaw("supplement", "会签、外部系统和定期办理中的环节不得退回申请人补正")
-		case s.Supplement.Then != "" &&
-			(lineIndex(c.d.Order, s.Supplement.Then) < 0 || c.d.isLater(s.Supplement.Then, l.Name)):
-			c.addFlaw("supplement", "补正后仅可返回本环节或此前的步骤")
-		}
-
-		if last := c.d.Order[len(c.d.Order)-1]; last.canFallThrough() { // the lines for the correction come after it
-			c.locateAtLine(last)
-			c.addFlaw("order.open_end", "本步骤之后缺少后续步骤或办结步骤")
-		}
-	}
-}
-
-// canFallThrough reports whether a case may go from l to the line below it.
-func (l Line) canFallThrough() bool {
+// CanFallThrough reports whether a case may go from l to the line below it.
+func (l Line) CanFallThrough() bool {
 	if l.Ask != nil && len(l.When) == 0 {
 		return l.Ask.Silence == Onward ||
 			slices.ContainsFunc(l.Ask.Answers, func(a Answer) bool { return a.Then == "" })
@@ -110,13 +83,13 @@ func (l Line) canFallThrough() bool {
 func (d *Definition) describeSupplement(l Line) string {
 	s, then := l.Ask.Supplement, "本环节"
 	if to := d.findResumption(l); to != l.Name {
-		then = d.displayName(to)
+		then = d.DisplayName(to)
 	}
 	return s.label() + " → 申请人在 " + d.describePeriods(s.periods()) + "内补正 → " + then
 }
 
 // describeHearing returns the clause on a Hearing that follows the description of its display.
 func (d *Definition) describeHearing(h *Hearing) string {
-	return "；有异议的，期满后由" + d.describeWho(h.Who) + "在 " + d.describePeriods(h.periods()) + "内核查" +
-		textIf(h.Then != "", "，成立的退回"+d.displayName(h.Then)) + textIf(h.Refuses != "", "，也可不予批准")
+	return "；有异议的，期满后由" + d.DescribeWho(h.Who) + "在 " + d.describePeriods(h.periods()) + "内核查" +
+		textIf(h.Then != "", "，成立的退回"+d.DisplayName(h.Then)) + textIf(h.Refuses != "", "，也可不予批准")
 }

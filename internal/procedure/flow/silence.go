@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
 )
 
@@ -19,7 +18,7 @@ import (
 // itself, or a person who decides instead.
 func (d *Definition) SilenceConsents(stage string, values Values) *Answer {
 	own := d.Line(stage)
-	if own.Ask.Silence == "" || own.Ask.isAdvisory() { // a consultation decides nothing
+	if own.Ask.Silence == "" || own.Ask.IsAdvisory() { // a consultation decides nothing
 		return nil
 	}
 
@@ -27,21 +26,21 @@ func (d *Definition) SilenceConsents(stage string, values Values) *Answer {
 	granting := slices.DeleteFunc(slices.Clone(own.Ask.Answers), func(a Answer) bool {
 		return a.Danger || a.Means == MeansRefusal || a.Answer == procedure.Object || !g.canComplete(a, nil)
 	})
-	explicit := findFirst(granting, Answer.isConsent)
+	explicit := findFirst(granting, Answer.IsConsent)
 	if len(granting) == 0 || (len(granting) == len(own.Ask.Answers) && len(own.Ask.Back) == 0 && explicit == nil) {
 		return nil // the stage is no approval
 	}
 
 	for _, reached := range g.reachableAfter(Answer{Answer: procedure.Silent, Then: own.Ask.Silence}, isDecision) {
 		leadsThere := func(a Answer) bool {
-			return a.isConsent() && slices.Contains(g.reachableAfter(a, isDecision), reached)
+			return a.IsConsent() && slices.Contains(g.reachableAfter(a, isDecision), reached)
 		}
 		switch {
-		case reached == own || (!isApproval(reached) && !isDecision(reached)):
-		case own.Ask.Coauthor && !isApproval(reached):
+		case reached == own || (!IsApproval(reached) && !isDecision(reached)):
+		case own.Ask.Coauthor && !IsApproval(reached):
 		case slices.ContainsFunc(granting, leadsThere):
 			return findFirst(granting, leadsThere)
-		case isApproval(reached) ||
+		case IsApproval(reached) ||
 			!slices.ContainsFunc(granting, func(a Answer) bool { return g.canComplete(a, reached) }):
 			return cmp.Or(explicit, &granting[0])
 		}
@@ -53,12 +52,12 @@ func (d *Definition) SilenceConsents(stage string, values Values) *Answer {
 // isDecision reports whether a person decides at a line: the stage has several answers, allows a return, or
 // asks for consent.
 func isDecision(l *Line) bool {
-	return isHumanStage(l) && (len(l.Ask.Answers) > 1 || len(l.Ask.Back) > 0 || l.Ask.Answers[0].isConsent())
+	return IsHumanStage(l) && (len(l.Ask.Answers) > 1 || len(l.Ask.Back) > 0 || l.Ask.Answers[0].IsConsent())
 }
 
-// isApproval reports whether a line approves the application: it starts the execution phase, or ends the
+// IsApproval reports whether a line approves the application: it starts the execution phase, or ends the
 // case as completed.
-func isApproval(l *Line) bool {
+func IsApproval(l *Line) bool {
 	return l.Phase != "" || (l.End != nil && l.End.State == procedure.Completed)
 }
 
@@ -78,7 +77,7 @@ type routes struct {
 // with these values.
 func newRoutes(d *Definition, own *Line, values Values) *routes {
 	g := &routes{d: d, own: own, values: values, lines: d.Lines(), after: map[*Line]*Line{}}
-	g.isKnown = d.isFiledField
+	g.isKnown = d.IsFiledField
 	g.linkSuccessors(d.Order, nil)
 	return g
 }
@@ -92,7 +91,7 @@ func (g *routes) linkSuccessors(list []Line, after *Line) {
 		g.after[l] = after
 		for _, inner := range slices.Backward(l.Lists()) {
 			g.linkSuccessors(inner, lane)
-			if !slices.Contains(flattenLines(list[i:i+1]), g.own) {
+			if !slices.Contains(FlattenLines(list[i:i+1]), g.own) {
 				lane = &inner[0]
 			}
 		}
@@ -153,8 +152,8 @@ func (g *routes) reachableAfter(a Answer, stops func(*Line) bool) (reached []*Li
 			for _, answer := range l.Ask.Answers {
 				queue = append(queue, g.targetsOf(l, answer)...)
 			}
-		case l.objectionStage() != "":
-			stage, next := g.target(l, l.objectionStage()), g.after[l]
+		case l.ObjectionStage() != "":
+			stage, next := g.target(l, l.ObjectionStage()), g.after[l]
 			if next == stage {
 				next = g.after[stage]
 			}
@@ -173,29 +172,6 @@ func (g *routes) reachableAfter(a Answer, stops func(*Line) bool) (reached []*Li
 // that stage again. If the argument without is not nil, the path must avoid that line too.
 func (g *routes) canComplete(a Answer, without *Line) bool {
 	return slices.ContainsFunc(g.reachableAfter(a, func(l *Line) bool { return l == without }), func(l *Line) bool {
-		return l.End != nil && isApproval(l)
+		return l.End != nil && IsApproval(l)
 	})
-}
-
-// coauthorDays is the period in working days after which the silence of a co-authoring body is consent
-// (政府信息公开条例, article 34).
-const coauthorDays = 15
-
-// checkCoauthor checks that a stage whose silence counts as consent leaves its holder the period of the law.
-func (c *checker) checkCoauthor(s *Stage) {
-	isShort := func(p Period) bool { return p.Unit != calendar.Workday || p.N < coauthorDays }
-	if s.Coauthor && (s.Silence == "" || len(s.Within) == 0 || slices.ContainsFunc(s.Within, isShort)) {
-		c.addFlaw("silence",
-			"共同制作信息的机关 %d 个工作日内未提出意见的，方可视为同意（政府信息公开条例第三十四条）：请设置足够的期限，并选择到期不再等待",
-			coauthorDays)
-	}
-}
-
-// warnAboutCoauthor warns of silence as consent in a definition that is unlikely to be a request for
-// government information.
-func (c *checker) warnAboutCoauthor(s *Stage) {
-	if s.Coauthor && (!c.d.Public || c.d.recordsPayment()) {
-		c.addWarning("silence.coauthor",
-			"到期视为同意仅适用于政府信息公开申请征求共同制作机关的意见。本事项可能不属于此类申请，请核对")
-	}
 }

@@ -38,7 +38,7 @@ func (d *Definition) EffectOfSilence(stage string, known Values) SilenceEffect {
 	effect := SilenceEffect{Waits: len(decided) < len(own.Ask.SilenceWhen)}
 	for _, l := range g.reachableAfter(Answer{Answer: procedure.Silent, Then: own.Ask.Silence}, isStage) {
 		switch {
-		case isStage(l) || isApproval(l):
+		case isStage(l) || IsApproval(l):
 			effect.GoesOn = true
 		case l.End != nil:
 			effect.Ends = true

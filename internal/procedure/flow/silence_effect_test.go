@@ -37,7 +37,7 @@ func TestEffectOfSilenceFollowsTheDefinition(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			supply := ask("supply")
+			supply := Ask("supply")
 			supply.Ask.Answers = []Answer{{Answer: procedure.Submit, Label: "已补正", Means: MeansDone, Then: "pay"}}
 			supply.Ask.Silence, supply.Ask.SilenceWhen = test.silence, test.when
 			d := &Definition{
@@ -45,7 +45,7 @@ func TestEffectOfSilenceFollowsTheDefinition(t *testing.T) {
 				Order: []Line{
 					supply,
 					{Name: "large", When: []Test{{Of: "sum", AtLeast: new(int64(100))}}, Go: "lapsed"},
-					ask("pay"),
+					Ask("pay"),
 					{Name: "done", End: &End{State: procedure.Completed}},
 					{Name: "lapsed", End: &End{State: procedure.Withdrawn}},
 				},

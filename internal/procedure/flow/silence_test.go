@@ -11,7 +11,7 @@ import (
 
 // approval is a stage that can agree, or turn the case down.
 func approval(name string) Line {
-	l := ask(name)
+	l := Ask(name)
 	l.Ask.Answers = append(l.Ask.Answers, Answer{Answer: procedure.Object, Label: "不同意", Then: "rejected"})
 	return l
 }
@@ -19,7 +19,7 @@ func approval(name string) Line {
 func TestSilenceIsFollowedToItsOutcome(t *testing.T) {
 	t.Parallel()
 	copied := Line{Name: "copied", Copy: &Copy{Who: Who{Role: procedure.StreetHead, At: "streets"}, Why: "请知悉"}}
-	filed := ask("filed")
+	filed := Ask("filed")
 	filed.Ask.Answers[0].Label = "已登记"
 
 	// 报领导 is the first answer, and 同意 passes the head by.
@@ -27,10 +27,10 @@ func TestSilenceIsFollowedToItsOutcome(t *testing.T) {
 		s := d.Stage("review")
 		s.Answers[0].Then, s.Answers = "done", slices.Insert(s.Answers, 0, Answer{Answer: "up", Label: "报领导"})
 		s.Answers[1].Then = "done"
-		d.insert("done", approval("head"))
+		Insert(d, "done", approval("head"))
 	}
 
-	then := func(lines ...Line) func(*Definition) { return func(d *Definition) { d.insert("done", lines...) } }
+	then := func(lines ...Line) func(*Definition) { return func(d *Definition) { Insert(d, "done", lines...) } }
 	for name, test := range map[string]struct {
 		change  func(*Definition)
 		silence string
@@ -107,19 +107,19 @@ func TestSilenceIsFollowedToItsOutcome(t *testing.T) {
 			change: func(d *Definition) {
 				head := approval("head")
 				head.When = []Test{{Of: "review", Is: []string{string(procedure.Silent)}}}
-				d.insert("done", head)
+				Insert(d, "done", head)
 			},
 			silence: Onward,
 			consent: false,
 		},
 	} {
-		d := undeclared(Template("simple"))
+		d := Undeclared(Template("simple"))
 		test.change(d)
 		d.Stage("review").Silence = test.silence
 		var want []string
 		if test.consent {
 			want = []string{"silence review"}
 		}
-		require.Equal(t, want, codes(Check(d).Flaws), name)
+		require.Equal(t, want, Codes(Check(d).Flaws), name)
 	}
 }

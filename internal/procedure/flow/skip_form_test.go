@@ -11,10 +11,10 @@ import (
 
 func TestARefusalThatLeadsToALetterNeedsNoFields(t *testing.T) {
 	t.Parallel()
-	d := undeclared(Template("simple"))
+	d := Undeclared(Template("simple"))
 	d.Form = append(d.Form, Field{Name: "grant", Title: "每月低保金", Type: procedure.FieldMoney, At: "review"})
 	letter := &Copy{Who: d.Above, Why: "不同意每月 {grant}"}
-	d.insert("rejected", Line{Name: "letter", Copy: letter})
+	Insert(d, "rejected", Line{Name: "letter", Copy: letter})
 	refusal := d.Stage("review").Answer(procedure.Object)
 	refusal.Then = "letter"
 	takes := func() []bool {
@@ -22,7 +22,7 @@ func TestARefusalThatLeadsToALetterNeedsNoFields(t *testing.T) {
 		return []bool{options[0].TakesForm(), options[1].TakesForm()}
 	}
 	warned := func() bool {
-		return slices.ContainsFunc(d.Warnings(func(procedure.Seat) (int, int) { return 1, 0 }), func(f Flaw) bool {
+		return slices.ContainsFunc(Warnings(d, func(procedure.Seat) (int, int) { return 1, 0 }), func(f Flaw) bool {
 			return f.Code == "answer.form"
 		})
 	}

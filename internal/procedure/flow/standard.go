@@ -15,9 +15,9 @@ import (
 // Moving a running case to a new version of its definition can apply new rates to it. Only the values computed from
 // those rates change. An age, for example, stays what it was at the last check.
 
-// isConstant reports whether f is computed, and has the same value in every case.
-func (f Field) isConstant() bool {
-	return f.op() == OpBands && len(f.Computed.Bands) == 1 && len(f.Computed.Bands[0].When) == 0
+// IsConstant reports whether f is computed, and has the same value in every case.
+func (f Field) IsConstant() bool {
+	return f.Op() == OpBands && len(f.Computed.Bands) == 1 && len(f.Computed.Bands[0].When) == 0
 }
 
 // withoutFigures returns the formula without its amounts and its cap.
@@ -29,8 +29,8 @@ func (c Computed) withoutFigures() Computed {
 
 // hasOtherBands reports whether f and old both have bands, which differ in their number or their conditions.
 func (f Field) hasOtherBands(old Field) bool {
-	return f.op() == OpBands && old.op() == OpBands &&
-		!equalJSON(old.Computed.withoutFigures(), f.Computed.withoutFigures())
+	return f.Op() == OpBands && old.Op() == OpBands &&
+		!EqualJSON(old.Computed.withoutFigures(), f.Computed.withoutFigures())
 }
 
 // hasNewFigures reports whether f has another standard than in the version from. It may have other figures, or other
@@ -41,11 +41,11 @@ func (d *Definition) hasNewFigures(f Field, from *Definition) bool {
 	case old == nil || f.Computed == nil:
 		return false
 	case old.Computed == nil:
-		return f.isConstant()
+		return f.IsConstant()
 	case f.hasOtherBands(*old):
 		return d.findUnusableSource(f, from) == ""
 	}
-	return !equalJSON(old.Computed, f.Computed) && equalJSON(old.Computed.withoutFigures(), f.Computed.withoutFigures())
+	return !EqualJSON(old.Computed, f.Computed) && EqualJSON(old.Computed.withoutFigures(), f.Computed.withoutFigures())
 }
 
 // findUnusableSource returns a value that the bands of f read, and by which the cases of the version from cannot be
@@ -53,11 +53,11 @@ func (d *Definition) hasNewFigures(f Field, from *Definition) bool {
 // run with chosen bands would reveal it.
 func (d *Definition) findUnusableSource(f Field, from *Definition) string {
 	own := slices.IndexFunc(from.Form, func(old Field) bool { return old.Name == f.Name })
-	for _, name := range f.sources() {
+	for _, name := range f.Sources() {
 		source := d.Field(name)
 		isSame := func(old Field) bool {
 			return old.Name == name && old.At == source.At && old.Optional == source.Optional &&
-				equalJSON(old.When, source.When)
+				EqualJSON(old.When, source.When)
 		}
 		if source == nil || len(source.Only) > 0 || !slices.ContainsFunc(from.Form[:own], isSame) {
 			return name
@@ -82,7 +82,7 @@ func (p *Published) StandardSince(old *Published) *NewStandard {
 	})
 	benefits := s.benefits()
 	isPrivate := func(f Field) bool { return len(f.Only) > 0 }
-	isInLane := func(f Field) bool { return s.affects(f) && d.inLane(f.At) }
+	isInLane := func(f Field) bool { return s.affects(f) && d.InLane(f.At) }
 	if len(benefits) == 0 || slices.ContainsFunc(benefits, isPrivate) || slices.ContainsFunc(d.Form, isInLane) {
 		return nil
 	}
@@ -91,7 +91,7 @@ func (p *Published) StandardSince(old *Published) *NewStandard {
 
 // affects reports whether f has new figures, or is computed from a field that has.
 func (s *NewStandard) affects(f Field) bool {
-	return slices.ContainsFunc(s.next.Definition.withSources([]string{f.Name}), func(name string) bool {
+	return slices.ContainsFunc(s.next.Definition.WithSources([]string{f.Name}), func(name string) bool {
 		return slices.Contains(s.figures, name)
 	})
 }
@@ -99,7 +99,7 @@ func (s *NewStandard) affects(f Field) bool {
 // benefits returns the affected amounts from which nothing else is computed.
 func (s *NewStandard) benefits() []Field {
 	d := s.next.Definition
-	return slicex.Filter(d.Form, func(f Field) bool { return s.affects(f) && d.isFinalAmount(f) })
+	return slicex.Filter(d.Form, func(f Field) bool { return s.affects(f) && d.IsFinalAmount(f) })
 }
 
 // Rebased returns the old version of the definition with the figures of the new one. Refit compares the new version
@@ -119,7 +119,7 @@ func (s *NewStandard) Rebased() *Published {
 func (s *NewStandard) Replaced() map[string]json.RawMessage {
 	all := map[string]json.RawMessage{}
 	for _, name := range s.figures {
-		all[name] = mustMarshal(s.old.Definition.Field(name).Computed)
+		all[name] = MustMarshal(s.old.Definition.Field(name).Computed)
 	}
 	return all
 }
@@ -141,21 +141,21 @@ func (fields formulas) Recompute(raw json.RawMessage, amount string, undone []pr
 
 	var form map[string]json.RawMessage
 	_ = json.Unmarshal(raw, &form) // it is a stored form
-	values, needed := d.parseStoredForm(raw), d.withSources([]string{amount})
+	values, needed := d.parseStoredForm(raw), d.WithSources([]string{amount})
 	for _, f := range d.Form {
-		isKept := f.Computed == nil || f.op() == OpAge || f.op() == OpCases || values.is(f.Name) == ""
+		isKept := f.Computed == nil || f.Op() == OpAge || f.Op() == OpCases || values.Is(f.Name) == ""
 		if isKept || !slices.Contains(needed, f.Name) {
 			continue
 		}
-		if n := d.calculate(f, values).n; n != missing {
-			value := f.valueOfNumber(n)
-			values, form[f.Name] = values.With(value), mustMarshal(n)
+		if n := d.calculate(f, values).n; n != NoNumber {
+			value := f.ValueOfNumber(n)
+			values, form[f.Name] = values.With(value), MustMarshal(n)
 			if f.Type == procedure.FieldDate {
-				form[f.Name] = mustMarshal(value.Is)
+				form[f.Name] = MustMarshal(value.Is)
 			}
 		}
 	}
-	return mustMarshal(form)
+	return MustMarshal(form)
 }
 
 // IsOnlyChange reports whether the versions differ in nothing else, apart from their format and the help of fields.
@@ -169,7 +169,7 @@ func (s *NewStandard) IsOnlyChange() bool {
 		return d
 	}
 	old, next := s.Rebased().Definition.WithLettersDeclared(), s.next.Definition.WithLettersDeclared()
-	return equalJSON(essence(*old), essence(*next))
+	return EqualJSON(essence(*old), essence(*next))
 }
 
 // Describe returns a sentence for each figure that changes, and for each field that gets other bands.
@@ -179,7 +179,7 @@ func (s *NewStandard) Describe() (all []string) {
 		f, before := d.Field(name), s.old.Definition.Field(name)
 		old := before.Computed
 		if old == nil {
-			all = append(all, "「"+f.Title+"」统一为 "+f.formatNumber(f.Computed.Bands[0].Value))
+			all = append(all, "「"+f.Title+"」统一为 "+f.FormatNumber(f.Computed.Bands[0].Value))
 			continue
 		}
 		if f.hasOtherBands(*before) {
@@ -189,12 +189,12 @@ func (s *NewStandard) Describe() (all []string) {
 
 		for i, band := range f.Computed.Bands {
 			if was := old.Bands[i].Value; was != band.Value {
-				all = append(all, "「"+f.Title+"」由 "+f.formatNumber(was)+"调整为 "+f.formatNumber(band.Value))
+				all = append(all, "「"+f.Title+"」由 "+f.FormatNumber(was)+"调整为 "+f.FormatNumber(band.Value))
 			}
 		}
 		if limit := f.Computed.AtMost; limit != old.AtMost {
 			all = append(all,
-				"「"+f.Title+"」"+cmp.Or(textIf(limit == 0, "不再封顶"), "改为最多 "+f.formatNumber(limit)))
+				"「"+f.Title+"」"+cmp.Or(textIf(limit == 0, "不再封顶"), "改为最多 "+f.FormatNumber(limit)))
 		}
 	}
 	return all
@@ -232,7 +232,7 @@ func (s *NewStandard) Apply(
 		return out, err
 	}
 
-	r := &formReader{intake: intake{reads, s.next}, who: who, values: was}
+	r := &FormReader{FormIntake: FormIntake{reads, s.next}, who: who, Values: was}
 	for _, f := range r.Definition.Form {
 		if !s.affects(f) || was.Get(f.Name).Is == "" {
 			continue
@@ -241,14 +241,14 @@ func (s *NewStandard) Apply(
 		if err != nil {
 			return out, err
 		}
-		if value.n == missing || value.n < f.Least || value.n > f.limit() {
+		if value.n == NoNumber || value.n < f.Least || value.n > f.Limit() {
 			return out, procedure.Conflictf("standard.range", "按新标准，本办件的「%s」无法计算或超出取值范围",
 				f.Title)
 		}
-		if value.n != was.Get(f.Name).number() {
+		if value.n != was.Get(f.Name).Number() {
 			out.changed = append(out.changed, f.Name)
-			r.values = r.values.With(f.valueOfNumber(value.n))
-			form[f.Name] = mustMarshal(value.n)
+			r.Values = r.Values.With(f.ValueOfNumber(value.n))
+			form[f.Name] = MustMarshal(value.n)
 		}
 	}
 
@@ -256,15 +256,15 @@ func (s *NewStandard) Apply(
 		change := procedure.AmountChange{
 			Field: f.Name,
 			Title: f.Title,
-			Was:   was.Get(f.Name).number(),
-			Is:    r.values.Get(f.Name).number(),
+			Was:   was.Get(f.Name).Number(),
+			Is:    r.Values.Get(f.Name).Number(),
 		}
-		return change, change.Was != missing
+		return change, change.Was != NoNumber
 	})
 
-	out.was, out.is = was, r.values
-	out.Form = mustMarshal(form)
-	out.Approval = r.Definition.findLastApproval(r.values)
+	out.was, out.is = was, r.Values
+	out.Form = MustMarshal(form)
+	out.Approval = r.Definition.findLastApproval(r.Values)
 	return out, nil
 }
 
@@ -278,11 +278,11 @@ func (d *Definition) findLastApproval(values Values) (stage string) {
 		if !values.Hold(l.When) {
 			continue
 		}
-		followsApproval := l.Phase != "" || l.Every != nil || l.End != nil || l.Ask.recordsPayment()
+		followsApproval := l.Phase != "" || l.Every != nil || l.End != nil || l.Ask.RecordsPayment()
 		if followsApproval && stage != "" {
 			break
 		}
-		if l.Ask == nil || !asksConsent(l) {
+		if l.Ask == nil || !AsksConsent(l) {
 			continue
 		}
 		if stage == "" || len(l.Ask.Answers) > 1 {

@@ -61,7 +61,7 @@ func (s *NewStandard) Letter(
 			Values:    map[string]string{},
 		}
 
-		for _, name := range variablesIn(told.To) {
+		for _, name := range VariablesIn(told.To) {
 			letter.Values[name] = told.Values[name]
 			if slices.Contains(told.Private, name) {
 				letter.Private = append(letter.Private, name)

@@ -47,7 +47,7 @@ func (s *NewStandard) CheckRefusal(
 	}
 
 	given, again := line.Ask.Answer(answer), s.findReassessment(line.Ask)
-	if given == nil || again == nil || again.Answer == answer || d.meaningOf(*line, *given) != MeansRefusal {
+	if given == nil || again == nil || again.Answer == answer || d.MeaningOf(*line, *given) != MeansRefusal {
 		return nil
 	}
 	r, err := s.Apply(ctx, reads, form, who, now)
@@ -55,7 +55,7 @@ func (s *NewStandard) CheckRefusal(
 		return nil
 	}
 
-	isLifted := func(t Test) bool { return r.was.holds(t) && !r.is.holds(t) }
+	isLifted := func(t Test) bool { return r.was.HoldsTest(t) && !r.is.HoldsTest(t) }
 	if err != nil || !slices.ContainsFunc(line.When, isLifted) {
 		return err
 	}
@@ -71,7 +71,7 @@ func (s *NewStandard) IsComputedAt(stage string) bool {
 		tested = append(tested, s.listTested(l.When)...)
 	}
 	ask := d.Stage(stage)
-	return ask != nil && slices.ContainsFunc(d.withSources(tested), func(name string) bool {
+	return ask != nil && slices.ContainsFunc(d.WithSources(tested), func(name string) bool {
 		f := d.Field(name)
 		return (f != nil && f.At == stage) || slices.Contains(ask.Updates, name)
 	})

@@ -7,29 +7,6 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// systemOrder reads a definition from lines in which $ASK and $SYSTEM stand for the usual parts of a stage.
-func systemOrder(t *testing.T, lines ...string) *Definition {
-	t.Helper()
-	const ask = "does: 办理, who: {role: street.office, at: streets}, within: [{n: 3, unit: workday}], basis: {text: 本区设定, tag: D}"
-	text := `format: 3
-name: 派单
-summary: 派单
-prefix: PD
-starts: [community.director]
-title: "{matter}"
-above: {role: street.head, at: streets}
-form:
-  - {name: matter, title: 事项, type: text}
-  - {name: photo, title: 照片, type: file}
-  - {name: phone, title: 电话, type: phone, only: [result]}
-order:
-  - ` + strings.Join(lines, "\n  - ")
-
-	d, err := Read([]byte(strings.NewReplacer("$ASK", ask, "$SYSTEM", "title: 结果, system: 平台, "+ask).Replace(text)))
-	require.NoError(t, err)
-	return d
-}
-
 func flawCodes(flaws []Flaw) (codes []string) {
 	for _, f := range flaws {
 		codes = append(codes, f.Code)
@@ -106,7 +83,7 @@ func TestASystemReportsAndPeopleDecide(t *testing.T) {
 		"it returns the case": {[]string{accept, result("}], back: [accept]"), done}, "system.stage"},
 		"it pays":             {[]string{accept, result(", pays: true}]"), done}, "system.stage"},
 	} {
-		flaws := flawCodes(Check(systemOrder(t, test.lines...)).Flaws)
+		flaws := flawCodes(Check(SystemOrder(t, test.lines...)).Flaws)
 		if test.flaw == "" {
 			require.Empty(t, flaws, name)
 		} else {
@@ -118,7 +95,7 @@ func TestASystemReportsAndPeopleDecide(t *testing.T) {
 func TestACallSendsPrivateFieldsOnlyByChoice(t *testing.T) {
 	t.Parallel()
 	calling := func(fields string) *Definition {
-		return systemOrder(t,
+		return SystemOrder(t,
 			"{name: send, call: {title: 派单, connection: 平台, who: {role: street.office, at: streets}, "+fields+"}}",
 			"{name: result, ask: {$SYSTEM, answers: [{answer: a, label: 已办好}]}}",
 			"{end: {state: completed, text: 已办结}}",
@@ -137,10 +114,10 @@ func TestACallSendsPrivateFieldsOnlyByChoice(t *testing.T) {
 
 	d := calling("fields: [matter], private: [phone]")
 	require.Equal(t, "派单：将办件编号和「事项」，连同保密的「电话」发送至「平台」", d.Words()[0].Text)
-	require.NotContains(t, d.usedNames(), "phone")
-	require.Empty(t, d.CheckConnections([]Connection{{Name: "平台", Sends: true, Answers: true}}))
+	require.NotContains(t, d.UsedNames(), "phone")
+	require.Empty(t, CheckConnections(d, []Connection{{Name: "平台", Sends: true, Answers: true}}))
 	require.Equal(t, []string{"connection.address", "connection.account"},
-		flawCodes(d.CheckConnections([]Connection{{Name: "平台"}})))
+		flawCodes(CheckConnections(d, []Connection{{Name: "平台"}})))
 }
 
 func TestASystemTakesNoStageThatTheLawFixes(t *testing.T) {
@@ -151,19 +128,4 @@ func TestASystemTakesNoStageThatTheLawFixes(t *testing.T) {
 		findFirst(d.Form, func(f Field) bool { return f.Ahead != nil && f.Ahead.Fixed && f.At != "" }).At,
 	).System = "平台"
 	require.Equal(t, []string{"fixed"}, flawCodes(CheckLaw(d)))
-}
-
-func TestACaseThatASystemHasStaysWithItsTerms(t *testing.T) {
-	t.Parallel()
-	d := systemOrder(t, "{name: result, ask: {$SYSTEM, answers: [{answer: done, label: 已办好}]}}",
-		"{name: over, end: {state: completed, text: 已办结}}")
-	at := standing(d, Values{{Name: "matter", Is: "路灯不亮"}})
-	for want, change := range map[string]func(*Stage){
-		"": func(s *Stage) { s.Answers[0].Label = "已修复" },
-		"本办件已交「平台」处理，新版已改为「省平台」":        func(s *Stage) { s.System = "省平台" },
-		"本办件已交「平台」处理，新版修改了其答复「结果」所用的代码": func(s *Stage) { s.Answers[0].Answer = "fixed" },
-	} {
-		next := changed(t, d, func(d *Definition) { change(d.Order[0].Ask) })
-		require.Equal(t, want, Migrate(d, next, at, Refit{Facts: at.Facts}).Refusal)
-	}
 }

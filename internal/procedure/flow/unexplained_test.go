@@ -20,7 +20,7 @@ func TestWarnings_AResidentWouldNotLearnWhyHeIsRefused(t *testing.T) {
 		"a hearing": {func(d *Definition) {
 			d.Stage("review").Answers[1].Told = true
 			hearing := &Hearing{Who: d.Stage("review").Who, Refuses: "rejected"}
-			d.insert("done", Line{Name: "posted", Show: &Notice{Title: "公示", Text: "予以公示。", Hearing: hearing}})
+			Insert(d, "done", Line{Name: "posted", Show: &Notice{Title: "公示", Text: "予以公示。", Hearing: hearing}})
 		}, true},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -29,7 +29,7 @@ func TestWarnings_AResidentWouldNotLearnWhyHeIsRefused(t *testing.T) {
 			c.change(d)
 
 			var places []string
-			for _, warning := range d.Warnings(func(procedure.Seat) (int, int) { return 1, 0 }) {
+			for _, warning := range Warnings(d, func(procedure.Seat) (int, int) { return 1, 0 }) {
 				if warning.Code == "refusal.unexplained" {
 					places = append(places, warning.Line)
 				}

@@ -7,10 +7,10 @@ import (
 
 // This file lists the conditions, periods and fields that each step (Line) of a definition uses.
 
-// testsOf returns the tests of a line, without nested lines, including those of the periods that it may start.
-func (d *Definition) testsOf(l Line) []Test {
+// TestsOf returns the tests of a line, without nested lines, including those of the periods that it may start.
+func (d *Definition) TestsOf(l Line) []Test {
 	tests := slices.Clone(l.When)
-	for _, p := range d.periodsOf(l) {
+	for _, p := range d.PeriodsOf(l) {
 		tests = append(tests, p.When...)
 	}
 	if l.Ask != nil {
@@ -22,8 +22,8 @@ func (d *Definition) testsOf(l Line) []Test {
 	return tests
 }
 
-// periodsOf returns the periods of a line, without nested lines, including those of the clocks that it starts.
-func (d *Definition) periodsOf(l Line) (all []Period) {
+// PeriodsOf returns the periods of a line, without nested lines, including those of the clocks that it starts.
+func (d *Definition) PeriodsOf(l Line) (all []Period) {
 	add := func(p *Period) {
 		if p != nil {
 			all = append(all, *p)
@@ -43,7 +43,7 @@ func (d *Definition) periodsOf(l Line) (all []Period) {
 		add(&l.Every.Period)
 	}
 
-	for _, a := range l.clockActs() {
+	for _, a := range l.ClockActs() {
 		if clock := d.Clock(a.Clock); clock != nil && a.Do == Start {
 			all = append(all, clock.Within...)
 		}
@@ -53,7 +53,8 @@ func (d *Definition) periodsOf(l Line) (all []Period) {
 	return all
 }
 
-func (l Line) clockActs() (all []Act) {
+// ClockActs returns the operations on clocks of l and of its answers.
+func (l Line) ClockActs() (all []Act) {
 	if l.Clock != nil {
 		return []Act{*l.Clock}
 	}
@@ -65,11 +66,11 @@ func (l Line) clockActs() (all []Act) {
 	return all
 }
 
-// neededNames returns the fields and variables that a line reads outside its conditions: for its
+// NeededNames returns the fields and variables that a line reads outside its conditions: for its
 // assignee, dates and texts.
-func (l Line) neededNames() (names []string) {
+func (l Line) NeededNames() (names []string) {
 	at := func(w Who) {
-		if !isBuiltInPlace(w.At) {
+		if !IsBuiltInPlace(w.At) {
 			names = append(names, w.At)
 		}
 	}
@@ -82,34 +83,34 @@ func (l Line) neededNames() (names []string) {
 	case l.Every != nil:
 		names = []string{l.Every.From}
 	case l.Show != nil:
-		names = variablesIn(l.Show.Title + "\n" + l.Show.Text)
+		names = VariablesIn(l.Show.Title + "\n" + l.Show.Text)
 	case l.Copy != nil:
 		at(l.Copy.Who)
-		names = append(names, variablesIn(l.Copy.Why)...)
+		names = append(names, VariablesIn(l.Copy.Why)...)
 	case l.Issue != nil:
-		names = variablesIn(l.Issue.Title)
+		names = VariablesIn(l.Issue.Title)
 	case l.Wait != nil:
 		names = []string{l.Wait.Until}
 	case l.Enter != nil:
 		names = slices.Clone(l.Enter.Fields[:min(1, len(l.Enter.Fields))])
 	case l.End != nil:
-		names = variablesIn(l.End.Text)
+		names = VariablesIn(l.End.Text)
 	case l.Open != nil:
-		names = variablesIn(strings.Join(l.Open.writtenTexts(), "\n"))
+		names = VariablesIn(strings.Join(l.Open.WrittenTexts(), "\n"))
 	default:
-		names = variablesIn(l.Phase)
+		names = VariablesIn(l.Phase)
 	}
 	return slices.DeleteFunc(names, func(name string) bool { return name == "" })
 }
 
-// namesRead returns all names whose values a line reads, without nested lines.
-func (d *Definition) namesRead(l Line) []string {
-	return slices.Concat(l.neededNames(), d.documentInputs(l), namesIn(d.testsOf(l)...))
+// NamesRead returns all names whose values a line reads, without nested lines.
+func (d *Definition) NamesRead(l Line) []string {
+	return slices.Concat(l.NeededNames(), d.DocumentInputs(l), NamesIn(d.TestsOf(l)...))
 }
 
-// usedNames returns the fields and variables that any line or clock reads; if forms can be corrected, also those
+// UsedNames returns the fields and variables that any line or clock reads; if forms can be corrected, also those
 // watched for changes.
-func (d *Definition) usedNames() (names []string) {
+func (d *Definition) UsedNames() (names []string) {
 	for _, clock := range d.Clocks {
 		if clock.From != "" {
 			names = append(names, clock.From)
@@ -119,8 +120,8 @@ func (d *Definition) usedNames() (names []string) {
 		}
 	}
 	for _, l := range d.Lines() {
-		names = append(names, d.namesRead(*l)...)
-		if d.isCorrectable() {
+		names = append(names, d.NamesRead(*l)...)
+		if d.IsCorrectable() {
 			names = slices.Concat(names, d.shapingFields(l.Name), d.fieldsPassedToChild(*l), d.approvedAmounts(*l))
 			if l.Call != nil {
 				names = append(names, l.Call.Fields...)
@@ -130,12 +131,12 @@ func (d *Definition) usedNames() (names []string) {
 	return names
 }
 
-// namesWritten returns the names to which a line assigns values, without nested lines.
-func (l Line) namesWritten() (names []string) {
+// NamesWritten returns the names to which a line assigns values, without nested lines.
+func (l Line) NamesWritten() (names []string) {
 	if l.Ask != nil || l.Open != nil {
 		names = []string{l.Name}
 	}
-	for _, f := range l.figureFields() {
+	for _, f := range l.FigureFields() {
 		names = append(names, f.Name)
 	}
 	if l.Ask != nil {
@@ -148,15 +149,15 @@ func (l Line) namesWritten() (names []string) {
 	return names
 }
 
-// texts returns the texts of a line that may contain variables.
-func (l Line) texts() []string {
+// Texts returns the texts of a line that may contain variables.
+func (l Line) Texts() []string {
 	switch {
 	case l.Show != nil:
 		return []string{l.Show.Title, l.Show.Text}
 	case l.Copy != nil:
 		return []string{l.Copy.Why}
 	case l.Open != nil:
-		return l.Open.writtenTexts()
+		return l.Open.WrittenTexts()
 	case l.Issue != nil:
 		return []string{l.Issue.Title}
 	case l.End != nil:
@@ -164,3 +165,24 @@ func (l Line) texts() []string {
 	}
 	return []string{l.Phase}
 }
+
+// SubmitsForm reports whether a line is a stage whose answer includes the form.
+func (d *Definition) SubmitsForm(l Line) bool {
+	return l.Ask != nil &&
+		(l.Ask.Corrects || len(l.Ask.Updates) > 0 ||
+			slices.ContainsFunc(d.Form, func(f Field) bool { return f.At == l.Name }))
+}
+
+// IsAutomaticStep reports whether a line writes or sends something, acts on a clock, or begins a phase.
+func (l Line) IsAutomaticStep() bool {
+	return l.WritesOrSends() || l.Clock != nil || l.Phase != ""
+}
+
+// WritesOrSends reports whether a line issues a document, makes an entry in a register, sends a copy, or
+// calls another system.
+func (l Line) WritesOrSends() bool {
+	return l.Issue != nil || l.Enter != nil || l.Copy != nil || l.Call != nil
+}
+
+// ShowsWithoutPeriod reports whether a line publishes a notice that the case does not wait for.
+func (l Line) ShowsWithoutPeriod() bool { return l.Show != nil && l.Show.For == nil }

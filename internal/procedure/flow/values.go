@@ -46,8 +46,8 @@ func (vs Values) Get(name string) Value {
 	return Value{}
 }
 
-// is returns Get(name).Is without copying the value.
-func (vs Values) is(name string) string {
+// Is returns Get(name).Is without copying the value.
+func (vs Values) Is(name string) string {
 	if i := vs.index(name); i >= 0 {
 		return vs[i].Is
 	}
@@ -70,11 +70,11 @@ func (vs Values) With(more ...Value) Values {
 	if len(more) == 0 {
 		return slices.Clip(vs)
 	}
-	return vs.appendWith(make(Values, 0, len(vs)+len(more)), more)
+	return vs.AppendWith(make(Values, 0, len(vs)+len(more)), more)
 }
 
-// appendWith appends the values of vs.With(more...) to out.
-func (vs Values) appendWith(out, more Values) Values {
+// AppendWith appends the values of vs.With(more...) to out.
+func (vs Values) AppendWith(out, more Values) Values {
 	for i := range vs {
 		if vs[i].Name == "" || more.index(vs[i].Name) < 0 {
 			out = append(out, vs[i])
@@ -90,32 +90,33 @@ func (vs Values) isSameSlice(other Values) bool {
 
 // Hold reports whether all tests hold.
 func (vs Values) Hold(tests []Test) bool {
-	return !slices.ContainsFunc(tests, func(t Test) bool { return !vs.holds(t) })
+	return !slices.ContainsFunc(tests, func(t Test) bool { return !vs.HoldsTest(t) })
 }
 
-func (vs Values) holds(t Test) bool {
-	return vs.meetsIgnoringNot(t) != t.Not || slices.ContainsFunc(t.Or, vs.holds)
+// HoldsTest reports whether the values meet a test or one of its alternatives.
+func (vs Values) HoldsTest(t Test) bool {
+	return vs.MeetsIgnoringNot(t) != t.Not || slices.ContainsFunc(t.Or, vs.HoldsTest)
 }
 
-// meetsIgnoringNot evaluates the comparison of a test, without its Not and Or.
-func (vs Values) meetsIgnoringNot(t Test) bool {
+// MeetsIgnoringNot evaluates the comparison of a test, without its Not and Or.
+func (vs Values) MeetsIgnoringNot(t Test) bool {
 	v := vs.Get(t.Of)
-	least, figure := t.threshold()
-	switch earlier, later, gap := t.dateOperands(); {
+	least, figure := t.Threshold()
+	switch earlier, later, gap := t.DateOperands(); {
 	case figure:
 		n, err := strconv.ParseInt(v.Is, 10, 64)
 		return err == nil && n >= least
 	case gap != nil:
 		from, none := calendar.ParseDate(vs.Get(earlier).Is)
 		to, err := calendar.ParseDate(vs.Get(later).Is)
-		return none == nil && err == nil && !to.Before(gap.addTo(from))
+		return none == nil && err == nil && !to.Before(gap.AddTo(from))
 	case t.Share != nil:
 		n, err := strconv.ParseInt(v.Is, 10, 64)
 		whole, none := strconv.ParseInt(vs.Get(t.Share.Of).Is, 10, 64)
 		return err == nil && none == nil && t.Share.OK(n, whole)
 	case len(v.Chosen) > 0:
 		return slices.ContainsFunc(v.Chosen, func(c Choice) bool {
-			return Values{{Name: t.Of, Is: c.Title, Group: c.Group}}.meetsIgnoringNot(t)
+			return Values{{Name: t.Of, Is: c.Title, Group: c.Group}}.MeetsIgnoringNot(t)
 		})
 	}
 
@@ -130,13 +131,14 @@ func (vs Values) Period(of []Period) Period {
 // Fill replaces each {name} in text by that value's display text, or by "" if there is none. Inserted texts are
 // not scanned again.
 func (vs Values) Fill(text string) string {
-	return replaceVariables(text, func(name string) string {
+	return ReplaceVariables(text, func(name string) string {
 		v := vs.Get(name)
 		return cmp.Or(v.Text, v.Is)
 	})
 }
 
-func replaceVariables(text string, with func(name string) string) string {
+// ReplaceVariables replaces each {name} in text by what with returns for the name.
+func ReplaceVariables(text string, with func(name string) string) string {
 	var out strings.Builder
 	for {
 		before, rest, opens := strings.Cut(text, "{")
@@ -149,7 +151,8 @@ func replaceVariables(text string, with func(name string) string) string {
 	}
 }
 
-func variablesIn(text string) (names []string) {
-	replaceVariables(text, func(name string) string { names = append(names, name); return "" })
+// VariablesIn returns the names that stand in braces in text.
+func VariablesIn(text string) (names []string) {
+	ReplaceVariables(text, func(name string) string { names = append(names, name); return "" })
 	return names
 }

@@ -47,10 +47,10 @@ func (w Walk) Next(list []Line, r Result) (Walk, []Act) {
 	var acts []Act
 	switch {
 	case r.Answer == procedure.NoAnswer:
-	case line.objectionStage() != "":
+	case line.ObjectionStage() != "":
 		w.At = indexAfterDisplay(list, w.At, r.Answer)
 		return w, nil
-	case line.isAnytime() && r.Answer == procedure.Abandon:
+	case line.IsAnytime() && r.Answer == procedure.Abandon:
 		to = Back
 	case line.Ask == nil:
 		w.Known = w.Known.With(Value{
@@ -62,7 +62,7 @@ func (w Walk) Next(list []Line, r Result) (Walk, []Act) {
 		to, acts = w.applyAnswer(list, r)
 	}
 
-	switch at := lineIndex(list, to); {
+	switch at := LineIndex(list, to); {
 	case to == "":
 		w.At++
 	case at >= 0:
@@ -112,7 +112,7 @@ func (w *Walk) applyAnswer(list []Line, r Result) (to string, acts []Act) {
 
 	switch to = a.Then; {
 	case a.Aside:
-	case line.Ask.hasDetour(): // it has been answered at last
+	case line.Ask.HasDetour(): // it has been answered at last
 		acts = append(acts, Act{Do: Stop, Clock: line.Name})
 	case to == Back:
 		to, w.Aside = w.Aside, ""
@@ -128,19 +128,20 @@ func (w *Walk) applyAnswer(list []Line, r Result) (to string, acts []Act) {
 // clockOfStage returns the name of the clock on which a stage with a detour runs: the one that it
 // follows, or else its own.
 func clockOfStage(list []Line, stage string) string {
-	if i := lineIndex(list, stage); i >= 0 && list[i].Ask.On != "" {
+	if i := LineIndex(list, stage); i >= 0 && list[i].Ask.On != "" {
 		return list[i].Ask.On
 	}
 	return stage
 }
 
-// hasDetour reports whether an answer leaves the stage for another while its period keeps running (Answer.Aside). The
+// HasDetour reports whether an answer leaves the stage for another while its period keeps running (Answer.Aside). The
 // period is then a clock with the stage's name.
-func (s *Stage) hasDetour() bool {
+func (s *Stage) HasDetour() bool {
 	return slices.ContainsFunc(s.Answers, func(a Answer) bool { return a.Aside })
 }
 
-func lineIndex(list []Line, name string) int {
+// LineIndex returns the index of the named line in list, or -1.
+func LineIndex(list []Line, name string) int {
 	return slices.IndexFunc(list, func(l Line) bool { return l.Name == name })
 }
 
@@ -158,8 +159,8 @@ func (s *Stage) OfferedAnswers(vs Values) []Answer {
 	return slices.DeleteFunc(slices.Clone(s.Answers), func(a Answer) bool { return !vs.Hold(a.When) })
 }
 
-// offersAnswer reports whether the conditions of some answer of a stage hold.
-func (s *Stage) offersAnswer(vs Values) bool {
+// OffersAnswer reports whether the conditions of some answer of a stage hold.
+func (s *Stage) OffersAnswer(vs Values) bool {
 	return slices.ContainsFunc(s.Answers, func(a Answer) bool { return vs.Hold(a.When) })
 }
 
@@ -169,4 +170,26 @@ func (vs Values) Since(began Values) Values {
 		old := began.Get(v.Name)
 		return old.Is == v.Is && slices.Equal(old.Holders, v.Holders)
 	})
+}
+
+// Way is one path through a definition, from the filing to an end.
+type Way struct {
+	Form    Values // the form as filed
+	Steps   []Step
+	End     string // the line that ends the case
+	Overdue string // a clock that is left to run out on this path
+	Raced   bool   // the result depends on timing: a clock runs out, or the path leaves lanes that race each other
+}
+
+// Step is an action at a stage, or the end of a linked case. A step without an answer means that the lanes of
+// its line are left.
+type Step struct {
+	Line string
+	Result
+	Form Values // the form as it is after a stage that fills it in; nil: it does not
+	// Totals are the sums that all units and periods are assumed to have entered when the lists around the stage end.
+	Totals Values
+	// CutOff says that the lanes are left by one that has only waited.
+	CutOff bool
+	Early  bool // it begins a change before the execution
 }

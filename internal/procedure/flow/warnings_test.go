@@ -12,7 +12,7 @@ import (
 func TestWarnings_ACopyHasOnlyThoseOfItsOwnChanges(t *testing.T) {
 	t.Parallel()
 	warn := func(d *Definition) []string {
-		return codes(d.WithoutWarningsOfTemplate(d.Expand().Warnings(func(procedure.Seat) (int, int) { return 1, 0 })))
+		return Codes(WithoutWarningsOfTemplate(d, Warnings(d.Expand(), func(procedure.Seat) (int, int) { return 1, 0 })))
 	}
 	for _, name := range Templates() {
 		require.Empty(t, warn(Template(name)), name)
@@ -29,11 +29,11 @@ func TestWarnings_ACopyHasOnlyThoseOfItsOwnChanges(t *testing.T) {
 func TestWarnings_ALinkedCaseThatNeedsNoConsent(t *testing.T) {
 	t.Parallel()
 	d, linked := Template("simple"), Line{Name: "child", Open: &Open{Kind: "xw-major"}}
-	d.insert("done", linked)
-	require.Empty(t, d.WarnOfUnapprovedChild(linked, Template("major")), "it has an approval of its own")
+	Insert(d, "done", linked)
+	require.Empty(t, WarnOfUnapprovedChild(d, linked, Template("major")), "it has an approval of its own")
 	d.Order = d.Order[1:]
-	require.Equal(t, []string{"open.unapproved child"}, codes(d.WarnOfUnapprovedChild(linked, Template("major"))))
-	require.Empty(t, d.WarnOfUnapprovedChild(linked, Template("simple")))
+	require.Equal(t, []string{"open.unapproved child"}, Codes(WarnOfUnapprovedChild(d, linked, Template("major"))))
+	require.Empty(t, WarnOfUnapprovedChild(d, linked, Template("simple")))
 }
 
 func TestWarnings_UnitsThatShareTheirPeriods(t *testing.T) {
@@ -65,7 +65,7 @@ func TestWarnings_UnitsThatShareTheirPeriods(t *testing.T) {
 		"all must sign every period": {every(report("communities", procedure.All, "")), nil},
 	} {
 		d := Template("survey")
-		d.insert("tally", c.line)
-		require.Equal(t, c.want, codes(d.Warnings(staff)), name)
+		Insert(d, "tally", c.line)
+		require.Equal(t, c.want, Codes(Warnings(d, staff)), name)
 	}
 }

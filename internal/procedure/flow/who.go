@@ -25,13 +25,6 @@ type NamedPerson struct {
 	Name  string `json:"name" doc:"the person's name"`
 }
 
-// Limits on how many units or people a stage may involve. They are product defaults [D], not law.
-const (
-	maxNamedUnits = 30
-	maxChosen     = 9
-	maxQuorum     = 200
-)
-
 // placedSeat converts w into a procedure.Seat. w.At must be a procedure.Where, not a field or an assignee's name.
 func (w Who) placedSeat() procedure.Seat {
 	seat := procedure.Seat{Role: w.Role, Where: procedure.Where(w.At), Everyone: w.Everyone}
@@ -48,24 +41,8 @@ func (w Who) placedSeat() procedure.Seat {
 
 // ChoosesPeople reports whether a Who refers to people whom an earlier answer has chosen by name.
 func (d *Definition) ChoosesPeople(w Who) bool {
-	n := d.findNaming(w.At)
+	n := d.FindNaming(w.At)
 	return n != nil && n.People > 0
-}
-
-// maxSeats returns how many holders a stage assigned to w has at most, or 0 if that depends on the
-// district or the case.
-func (d *Definition) maxSeats(w Who) int {
-	switch n := d.findNaming(w.At); {
-	case n != nil:
-		return max(n.People, 1)
-	case w.Everyone:
-		return 0
-	case len(w.Units) > 0:
-		return len(w.Units)
-	case d.mayAskSeveral(w):
-		return 0
-	}
-	return 1
 }
 
 // locatedWho is a Who with its place in the definition.
@@ -74,12 +51,12 @@ type locatedWho struct {
 	at Flaw
 }
 
-// allWhos returns every Who in the definition (holders, superiors, recipients of copies), each with its
+// AllWhos returns every Who in the definition (holders, superiors, recipients of copies), each with its
 // location for flaws.
-func (d *Definition) allWhos() []locatedWho {
+func (d *Definition) AllWhos() []locatedWho {
 	all := []locatedWho{{d.Above, Flaw{Message: "超期上报"}}}
 	if d.Schedule != nil && len(d.Schedule.Units) > 0 {
-		all = append(all, locatedWho{d.scheduledPost(), Flaw{Message: "定期发起"}})
+		all = append(all, locatedWho{d.ScheduledPost(), Flaw{Message: "定期发起"}})
 	}
 
 	for _, clock := range d.Clocks {
@@ -92,14 +69,14 @@ func (d *Definition) allWhos() []locatedWho {
 	}
 
 	for _, l := range d.Lines() {
-		add := func(w Who) { all = append(all, locatedWho{w, Flaw{Line: l.Name, Message: d.displayName(l.Name)}}) }
+		add := func(w Who) { all = append(all, locatedWho{w, Flaw{Line: l.Name, Message: d.DisplayName(l.Name)}}) }
 		if l.Copy != nil {
 			add(l.Copy.Who)
 		}
 		if l.Show != nil && l.Show.Hearing != nil {
 			add(l.Show.Hearing.Who)
 		}
-		if who := l.assignee(); who != nil {
+		if who := l.Assignee(); who != nil {
 			add(*who)
 		}
 		if l.Ask != nil && l.Ask.Above != nil {
@@ -113,8 +90,8 @@ func (d *Definition) allWhos() []locatedWho {
 	return all
 }
 
-// allPosts returns every post that the definition names, each as a Who with only a role.
-func (d *Definition) allPosts() (all []locatedWho) {
+// AllPosts returns every post that the definition names, each as a Who with only a role.
+func (d *Definition) AllPosts() (all []locatedWho) {
 	add := func(at Flaw, roles ...procedure.Role) {
 		for _, r := range roles {
 			all = append(all, locatedWho{Who{Role: r}, at})
@@ -122,10 +99,10 @@ func (d *Definition) allPosts() (all []locatedWho) {
 	}
 
 	add(Flaw{Message: "发起岗位"}, d.Starts...)
-	add(Flaw{Message: "发起人条件"}, d.testedFilers()...)
+	add(Flaw{Message: "发起人条件"}, d.TestedFilers()...)
 	add(Flaw{Message: "可暂停计时的岗位"}, d.Pauses)
 
-	for _, w := range d.allWhos() {
+	for _, w := range d.AllWhos() {
 		add(w.at, w.Role)
 		for _, l := range w.Leaders {
 			add(w.at, l.Posts...)
@@ -133,7 +110,7 @@ func (d *Definition) allPosts() (all []locatedWho) {
 	}
 
 	for _, l := range d.Lines() {
-		at := Flaw{Line: l.Name, Message: d.displayName(l.Name)}
+		at := Flaw{Line: l.Name, Message: d.DisplayName(l.Name)}
 		if l.Enter != nil {
 			add(at, l.Enter.Posts...)
 		}
@@ -149,10 +126,11 @@ func (d *Definition) allPosts() (all []locatedWho) {
 
 // UsesPost reports whether the definition names a post anywhere.
 func (d *Definition) UsesPost(role procedure.Role) bool {
-	return slices.ContainsFunc(d.allPosts(), func(w locatedWho) bool { return w.Role == role })
+	return slices.ContainsFunc(d.AllPosts(), func(w locatedWho) bool { return w.Role == role })
 }
 
-func (d *Definition) postTitle(r procedure.Role) string { return cmp.Or(d.PostTitles[r], r.Title()) }
+// PostTitle returns the district's title of a post.
+func (d *Definition) PostTitle(r procedure.Role) string { return cmp.Or(d.PostTitles[r], r.Title()) }
 
 // assigneeTitle returns the Chinese name for the unit or people that an answer assigns.
 func (n *Naming) assigneeTitle() string {
@@ -163,7 +141,7 @@ func (n *Naming) assigneeTitle() string {
 }
 
 func (d *Definition) describeNaming(n Naming) string {
-	post := joinWords(n.Levels, procedure.Level.Title) + d.postTitle(n.Role)
+	post := joinWords(n.Levels, procedure.Level.Title) + d.PostTitle(n.Role)
 	if n.Least > 1 {
 		return fmt.Sprintf("从%s中选择至少 %d 位、最多 %d 位作为%s", post, n.Least, n.People, n.assigneeTitle())
 	}
@@ -173,11 +151,12 @@ func (d *Definition) describeNaming(n Naming) string {
 	return "派单至" + post
 }
 
-func (d *Definition) describeWho(w Who) string {
-	if n := d.findNaming(w.At); n != nil {
+// DescribeWho returns the assignee w in Chinese.
+func (d *Definition) DescribeWho(w Who) string {
+	if n := d.FindNaming(w.At); n != nil {
 		return n.assigneeTitle()
 	}
-	if w.isFiler() {
+	if w.IsFiler() {
 		return filerTitle
 	}
 	if w.Leader != "" {
@@ -196,17 +175,18 @@ func (d *Definition) describeWho(w Who) string {
 	case len(w.Units) > 0:
 		where = joinWords(w.Units, func(u NamedUnit) string { return cmp.Or(u.Name, u.Code) })
 	case where == "":
-		where = d.fieldDisplayName(w.At)
+		where = d.FieldDisplayName(w.At)
 	}
 
-	words := where + "的" + textIf(w.Everyone, "每一位") + d.postTitle(w.Role)
+	words := where + "的" + textIf(w.Everyone, "每一位") + d.PostTitle(w.Role)
 	if p := w.Person; p != nil {
 		words += " " + p.Name + "〔" + p.Login + "〕"
 	}
 	return words + d.describeLeaders(w.Leaders)
 }
 
-func (s *Stage) describeSigning() string {
+// DescribeSigning returns in Chinese how several people answer the stage.
+func (s *Stage) DescribeSigning() string {
 	if s.Sign == procedure.ByQuorum && s.Quorum != nil {
 		return "会签，" + s.Quorum.String()
 	}
@@ -221,4 +201,9 @@ func (n *Naming) value(r Result) Value {
 		v.Is += joinWords(v.Holders, func(h procedure.Holder) string { return " " + h.User })
 	}
 	return v
+}
+
+// namesOffices reports whether a stage or a copy goes to an office (科室).
+func (d *Definition) namesOffices() bool {
+	return slices.ContainsFunc(d.AllWhos(), func(w locatedWho) bool { return w.Role.IsOffice() })
 }

@@ -37,7 +37,7 @@ func TestWhoActsIsChecked(t *testing.T) {
 		"two superiors":     {"seat.named", func(s *Stage) { s.Above = &s.Who }},
 		"units and a place": {"seat.named", func(s *Stage) { s.Who.At = "streets" }},
 	} {
-		d := undeclared(Template("simple"))
+		d := Undeclared(Template("simple"))
 		s := d.Stage("review")
 		s.Who = Who{Role: procedure.DepartmentClerk, At: "district", Units: []NamedUnit{civil, finance}}
 		s.Sign, s.Quorum = procedure.ByQuorum, &procedure.Quorum{Count: 2}
@@ -45,7 +45,7 @@ func TestWhoActsIsChecked(t *testing.T) {
 		require.Equal(t, c.code, append(Check(d).Flaws, Flaw{})[0].Code, name)
 		if name == "two thirds" {
 			require.Contains(t, d.Words()[0].Text, "区民政局、区财政局的部门经办人会签，2/3 以上同意")
-			file, err := d.File()
+			file, err := Write(d)
 			require.NoError(t, err)
 			read, err := Read(file)
 			require.NoError(t, err)

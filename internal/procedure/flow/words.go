@@ -34,9 +34,9 @@ func (d *Definition) Words() []Wording {
 			Line:    l.Name,
 			No:      no,
 			Depth:   depth,
-			Text:    d.describeCondition(l.When) + d.describeLine(l) + d.describeLetterMeaning(l),
+			Text:    d.DescribeCondition(l.When) + d.DescribeLine(l) + d.describeLetterMeaning(l),
 			Answers: d.describeAnswers(l),
-			Means:   d.meaningsOf(l),
+			Means:   d.MeaningsOf(l),
 			Letter:  d.closingIssue(l.End),
 		})
 	})
@@ -56,9 +56,9 @@ func (d *Definition) forEachNumbered(list []Line, above string, depth int, each 
 	}
 }
 
-// displayName returns the Chinese name of a field, line or assignee, for messages.
-func (d *Definition) displayName(name string) string {
-	f, l := cmp.Or(d.Field(name), d.findFigure(name)), d.Line(name)
+// DisplayName returns the Chinese name of a field, line or assignee, for messages.
+func (d *Definition) DisplayName(name string) string {
+	f, l := cmp.Or(d.Field(name), d.FindFigure(name)), d.Line(name)
 	switch {
 	case f != nil:
 		return "「" + f.Title + "」"
@@ -66,8 +66,8 @@ func (d *Definition) displayName(name string) string {
 		return "发起人"
 	case name == Back:
 		return "原流程"
-	case l == nil && d.findNaming(name) != nil:
-		return d.findNaming(name).assigneeTitle()
+	case l == nil && d.FindNaming(name) != nil:
+		return d.FindNaming(name).assigneeTitle()
 	case l == nil:
 		return "「？」"
 	case l.Ask != nil:
@@ -80,34 +80,35 @@ func (d *Definition) displayName(name string) string {
 		return "「跳转」"
 	}
 
-	words := []rune(d.describeLine(*l))
+	words := []rune(d.DescribeLine(*l))
 	if len(words) > 18 {
 		words = append(words[:17], '…')
 	}
 	return "〈" + string(words) + "〉"
 }
 
-func (d *Definition) describeLine(l Line) string {
+// DescribeLine returns what a line does, in Chinese.
+func (d *Definition) DescribeLine(l Line) string {
 	switch {
 	case l.Call != nil:
 		return d.describeCall(*l.Call)
 	case l.Ask != nil && l.Ask.Anytime:
-		return l.Ask.Title + "（" + textIf(!d.startsEarly(l), "执行期间") + "随时由" +
-			joinWords(l.Ask.starters(), d.describeWho) + "发起" + d.describeUpdates(l.Ask) + "）"
+		return l.Ask.Title + "（" + textIf(!d.StartsEarly(l), "执行期间") + "随时由" +
+			joinWords(l.Ask.Starters(), d.DescribeWho) + "发起" + d.describeUpdates(l.Ask) + "）"
 	case l.Ask != nil && l.Ask.System != "":
 		return l.Ask.Title + "（等待「" + l.Ask.System + "」答复，" + d.describeDeadline(l.Ask) + "，由" +
-			d.describeWho(l.Ask.Who) + "跟进）"
+			d.DescribeWho(l.Ask.Who) + "跟进）"
 	case l.Ask != nil:
-		return l.Ask.Title + "（" + d.describeWho(l.Ask.Who) + l.Ask.describeSigning() + "，" +
+		return l.Ask.Title + "（" + d.DescribeWho(l.Ask.Who) + l.Ask.DescribeSigning() + "，" +
 			d.describeDeadline(l.Ask) +
-			textIf(len(d.fieldsAskedAt(l.Name)) > 0 && d.describeSets(l.Name) != "", "，"+d.describeSets(l.Name)) +
+			textIf(len(d.FieldsAskedAt(l.Name)) > 0 && d.DescribeSets(l.Name) != "", "，"+d.DescribeSets(l.Name)) +
 			d.describeUpdates(l.Ask) + "）"
 	case len(l.Side) > 0:
 		return fmt.Sprintf("%d 个分支同时办理", len(l.Side))
 	case l.Each != nil:
-		return d.fieldDisplayName(l.Each.Of) + "中的各单位同时办理"
+		return d.FieldDisplayName(l.Each.Of) + "中的各单位同时办理"
 	case l.Every != nil:
-		return textIf(l.Every.From != "", "自"+d.fieldDisplayName(l.Every.From)+"起，") +
+		return textIf(l.Every.From != "", "自"+d.FieldDisplayName(l.Every.From)+"起，") +
 			fmt.Sprintf("每隔 %s办理一次，共 %d 次", l.Every.Period.Length(), l.Every.Times) +
 			textIf(l.Every.Separate, "，各期分别保存")
 	case l.Show != nil && l.Show.For != nil:
@@ -115,11 +116,11 @@ func (d *Definition) describeLine(l Line) string {
 	case l.Show != nil:
 		return "公告：" + d.describeText(l.Show.Title)
 	case l.Copy != nil:
-		return "抄送" + d.describeWho(l.Copy.Who) + "：" + d.describeText(l.Copy.Why)
+		return "抄送" + d.DescribeWho(l.Copy.Who) + "：" + d.describeText(l.Copy.Why)
 	case l.Wait != nil && l.Wait.For != nil:
 		return fmt.Sprintf("等待 %s：%s", l.Wait.For.Length(), l.Wait.Title)
 	case l.Wait != nil:
-		return "等待至" + d.fieldDisplayName(l.Wait.Until) + textIf(l.Wait.Through, "当日结束") + "：" + l.Wait.Title
+		return "等待至" + d.FieldDisplayName(l.Wait.Until) + textIf(l.Wait.Through, "当日结束") + "：" + l.Wait.Title
 	case l.Clock != nil:
 		return d.describeClockAct(*l.Clock)
 	case l.Issue != nil:
@@ -133,7 +134,7 @@ func (d *Definition) describeLine(l Line) string {
 	case l.Go == Back:
 		return "变更完成，本办件继续执行"
 	case l.Go != "":
-		return "转到" + d.displayName(l.Go)
+		return "转到" + d.DisplayName(l.Go)
 	case l.End != nil:
 		return l.End.State.Ending() + "：" + d.describeText(l.End.Text) + textIf(l.End.Letter != nil, "（书面告知）")
 	}
@@ -147,7 +148,8 @@ var signWords = map[procedure.Sign]string{
 	procedure.Collect: "分别提出意见",
 }
 
-var typeWords = map[procedure.FieldType]string{
+// TypeWords are the Chinese names of the field types.
+var TypeWords = map[procedure.FieldType]string{
 	procedure.FieldText:    "单行文字",
 	procedure.FieldLong:    "多行文字",
 	procedure.FieldPhone:   "电话",
@@ -165,19 +167,20 @@ var typeWords = map[procedure.FieldType]string{
 	procedure.FieldFile:    "上传材料",
 }
 
-func (d *Definition) fieldDisplayName(name string) string {
-	if d.Field(name) == nil && d.findFigure(name) == nil {
+// FieldDisplayName returns how a message names a field or a figure, even one that does not exist.
+func (d *Definition) FieldDisplayName(name string) string {
+	if d.Field(name) == nil && d.FindFigure(name) == nil {
 		return "「？」"
 	}
-	return d.displayName(name)
+	return d.DisplayName(name)
 }
 
 func (d *Definition) describeDeadline(s *Stage) string {
 	switch {
 	case s.On != "":
-		return d.clockDisplayName(s.On) + "内"
+		return d.ClockDisplayName(s.On) + "内"
 	case s.Due != "":
-		return d.fieldDisplayName(s.Due) + "前"
+		return d.FieldDisplayName(s.Due) + "前"
 	case len(s.Within) > 0:
 		return d.describePeriods(s.Within) + "内"
 	}
@@ -189,7 +192,7 @@ func (d *Definition) describePeriods(periods []Period) string {
 	for _, p := range periods {
 		switch {
 		case len(p.When) > 0:
-			parts = append(parts, d.describeTests(p.When)+"的 "+p.Length().String())
+			parts = append(parts, d.DescribeTests(p.When)+"的 "+p.Length().String())
 		case len(periods) > 1:
 			parts = append(parts, "其他 "+p.Length().String())
 		default:
@@ -199,7 +202,8 @@ func (d *Definition) describePeriods(periods []Period) string {
 	return strings.Join(parts, "，")
 }
 
-func (d *Definition) clockDisplayName(name string) string {
+// ClockDisplayName returns how a message names a clock.
+func (d *Definition) ClockDisplayName(name string) string {
 	if clock := d.Clock(name); clock != nil {
 		return "「" + clock.Title + "」"
 	}
@@ -208,7 +212,7 @@ func (d *Definition) clockDisplayName(name string) string {
 
 func (d *Definition) describeClockAct(a Act) string {
 	words := map[Verb]string{Start: "起算", Stop: "结束", Pause: "暂停", Resume: "恢复", Extend: "延长"}[a.Do] +
-		d.clockDisplayName(a.Clock)
+		d.ClockDisplayName(a.Clock)
 	if a.By != nil && a.Do == Extend {
 		words += " " + a.By.Length().String()
 	}
@@ -217,22 +221,22 @@ func (d *Definition) describeClockAct(a Act) string {
 
 // describeText replaces the variables of a text by their Chinese names in brackets.
 func (d *Definition) describeText(text string) string {
-	return replaceVariables(text, func(name string) string {
-		switch f, s := cmp.Or(d.Field(name), d.findFigure(name)), d.Stage(name); {
+	return ReplaceVariables(text, func(name string) string {
+		switch f, s := cmp.Or(d.Field(name), d.FindFigure(name)), d.Stage(name); {
 		case f != nil:
 			name = f.Title
 		case s != nil:
 			name = s.Title + "的答复"
-		case d.findNaming(name) != nil:
-			name = d.findNaming(name).assigneeTitle()
+		case d.FindNaming(name) != nil:
+			name = d.FindNaming(name).assigneeTitle()
 		case d.Line(name) != nil && d.Line(name).Open != nil:
 			name = d.Line(name).Open.Name() + "的结果"
 		case name == Unit:
 			name = "当前单位"
 		case name == CaseFiler:
 			name = "发起人"
-		case d.describeDottedName(name) != "":
-			name = d.describeDottedName(name)
+		case d.DescribeDottedName(name) != "":
+			name = d.DescribeDottedName(name)
 		case name == Round:
 			name = "期数"
 		}
@@ -240,17 +244,19 @@ func (d *Definition) describeText(text string) string {
 	})
 }
 
-func (d *Definition) describeCondition(tests []Test) string {
-	return textIf(len(tests) > 0, "如果"+d.describeTests(tests)+"：")
+// DescribeCondition returns the Chinese words that introduce a step with these tests, or "" if there are none.
+func (d *Definition) DescribeCondition(tests []Test) string {
+	return textIf(len(tests) > 0, "如果"+d.DescribeTests(tests)+"：")
 }
 
-func (d *Definition) describeTests(tests []Test) string {
+// DescribeTests returns in Chinese that all these tests hold.
+func (d *Definition) DescribeTests(tests []Test) string {
 	parts := slicex.Map(tests, func(t Test) string { return d.describeWithAlternatives(t, len(tests) == 1) })
 	return strings.Join(parts, "并且")
 }
 
 func (d *Definition) describeTest(t Test) string {
-	of := d.displayName(t.Of)
+	of := d.DisplayName(t.Of)
 	f := d.Field(t.Of)
 	s := d.Stage(t.Of)
 
@@ -267,7 +273,7 @@ func (d *Definition) describeTest(t Test) string {
 	case t.Before != nil || t.After != nil:
 		return of + d.describeDateTest(t)
 	case t.Share != nil:
-		base := d.fieldDisplayName(t.Share.Of) +
+		base := d.FieldDisplayName(t.Share.Of) +
 			textIf(t.Share.Num != t.Share.Den, fmt.Sprintf("的 %d/%d", t.Share.Num, t.Share.Den))
 		if t.Share.Strict {
 			return either("超过", "未超过") + base
@@ -283,7 +289,7 @@ func (d *Definition) describeTest(t Test) string {
 	for i, code := range is {
 		switch {
 		case t.Of == CaseFiler:
-			is[i] = d.postTitle(procedure.Role(code))
+			is[i] = d.PostTitle(procedure.Role(code))
 		case s != nil && s.Answer(procedure.Answer(code)) != nil:
 			is[i] = s.Answer(procedure.Answer(code)).summary()
 		case s != nil:
@@ -310,11 +316,11 @@ func (d *Definition) describeAnswers(l Line) []string {
 		case Back:
 			return "返回原环节"
 		}
-		return d.displayName(name)
+		return d.DisplayName(name)
 	}
 
 	for _, a := range s.Answers {
-		parts := append([]string{d.describeCondition(a.When) + a.Label}, d.describeRevisionOrJoin(a)...)
+		parts := append([]string{d.DescribeCondition(a.When) + a.Label}, d.describeRevisionOrJoin(a)...)
 		for _, act := range a.Clocks {
 			parts = append(parts, d.describeClockAct(act))
 		}
@@ -326,12 +332,12 @@ func (d *Definition) describeAnswers(l Line) []string {
 		all = append(all, d.describeSupplement(l))
 	}
 	for _, back := range s.Back {
-		all = append(all, "退回 → "+d.displayName(back))
+		all = append(all, "退回 → "+d.DisplayName(back))
 	}
 
 	if s.Silence != "" {
 		all = append(all,
-			d.describeCondition(s.SilenceWhen)+"到期未答复"+textIf(s.Coauthor, "，视为同意公开")+" → "+to(s.Silence))
+			d.DescribeCondition(s.SilenceWhen)+"到期未答复"+textIf(s.Coauthor, "，视为同意公开")+" → "+to(s.Silence))
 	}
 	return all
 }
@@ -348,15 +354,15 @@ func (d *Definition) Summarize(w Way) string {
 	chosen := func(form Values, stage string) {
 		for _, v := range form {
 			f := d.Field(v.Name)
-			if f != nil && f.At == stage && d.hasLine(func(l *Line) bool {
-				return slices.ContainsFunc(flattenTests(d.testsOf(*l)), func(t Test) bool { return t.Of == v.Name })
+			if f != nil && f.At == stage && d.HasLine(func(l *Line) bool {
+				return slices.ContainsFunc(FlattenTests(d.TestsOf(*l)), func(t Test) bool { return t.Of == v.Name })
 			}) {
 				parts = append(parts, f.Title+"："+form.Fill("{"+v.Name+"}"))
 			}
 		}
 	}
 
-	if filer := w.Form.Get(CaseFiler); slices.Contains(d.testedFilers(), procedure.Role(filer.Is)) {
+	if filer := w.Form.Get(CaseFiler); slices.Contains(d.TestedFilers(), procedure.Role(filer.Is)) {
 		parts = append(parts, filer.Text+"发起")
 	}
 	chosen(w.Form, "")
@@ -372,7 +378,7 @@ func (d *Definition) Summarize(w Way) string {
 		case s == nil:
 			parts = append(parts, "子办件"+procedure.CaseState(step.Answer).Ending())
 		case step.Answer == procedure.Return:
-			parts = append(parts, s.Title+"退回"+d.displayName(step.ReturnTo))
+			parts = append(parts, s.Title+"退回"+d.DisplayName(step.ReturnTo))
 		case step.Answer == procedure.Silent:
 			parts = append(parts, s.Title+"未答复")
 		case step.Answer != s.Answers[0].Answer || s.Anytime:

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"gongzhi/internal/procedure"
-	"gongzhi/internal/procedure/finance"
 )
 
 // This file guesses from the Chinese title of a form field whether it holds personal data: an identity number, a bank
@@ -37,9 +36,9 @@ var (
 
 // describePersonalData returns the kind of personal data that the title of f or of one of its columns names, or "". It
 // is narrower than procedure.Column.LooksPersonal, because a name or an address may be shown to those who see the case.
-func (f Field) describePersonalData() string {
+func describePersonalData(f Field) string {
 	for _, column := range f.Columns {
-		if kind := column.describePersonalData(); kind != "" {
+		if kind := describePersonalData(column); kind != "" {
 			return kind
 		}
 	}
@@ -70,26 +69,12 @@ func (f Field) describePersonalData() string {
 	return ""
 }
 
-// listNameFields returns the dotted paths of those fields and columns whose titles say that they name a person.
-func listNameFields(fields []Field) (paths []string) {
-	for _, f := range fields {
-		isName := procedure.Column{Title: f.Title}.NamesPerson() || finance.FieldTitle(f.Title).NamesPayee()
-		if isName && f.Type == procedure.FieldText {
-			paths = append(paths, f.Name)
-		}
-		for _, column := range listNameFields(f.Columns) {
-			paths = append(paths, f.Name+"."+column)
-		}
-	}
-	return paths
-}
-
 // warnAboutOpenPersonalData warns of each field that seems to hold personal data, and that people who do not handle
 // the case can read.
 func (c *checker) warnAboutOpenPersonalData() {
 	for _, f := range c.d.Form {
 		isProtected := len(f.Only) > 0 || (c.d.Confined && !c.d.PublishesField(f.Name))
-		kind := f.describePersonalData()
+		kind := describePersonalData(f)
 		if isProtected || kind == "" {
 			continue
 		}
@@ -98,7 +83,7 @@ func (c *checker) warnAboutOpenPersonalData() {
 			"private.open",
 			"本字段可能涉及个人%s但未设为保密，可查看办件的人员均可查看%s。请在「查看范围」中选择环节%s",
 			kind,
-			c.d.describeOutlets(f),
+			describeOutlets(c.d, f),
 			textIf(accountTitle.MatchString(f.Title) || telephoneTitle.MatchString(f.Title),
 				"；属于单位信息的，请在名称中写明，如“办公电话”“对公账户”"),
 		)

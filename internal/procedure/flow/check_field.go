@@ -5,13 +5,7 @@ import (
 	"strings"
 
 	"gongzhi/internal/procedure"
-)
-
-// This file validates the settings of form fields that hold decimals, multiple choices, identity numbers or tables.
-
-const (
-	maxPlaces  = 4
-	maxColumns = 12
+	"gongzhi/internal/slicex"
 )
 
 // columnTypes are the types that a column of rows can have.
@@ -21,22 +15,18 @@ var columnTypes = []procedure.FieldType{
 }
 
 // maxLimit returns the largest value that a definition may give to f.Most.
-func (f Field) maxLimit() int64 { return fieldLimits[f.Type][1] * f.scale() }
-
-func (f Field) hasChoices() bool {
-	return f.Type == procedure.FieldChoice || f.Type == procedure.FieldChoices
-}
+func maxLimit(f Field) int64 { return FieldLimits[f.Type][1] * f.Scale() }
 
 // isIdentifying reports whether a field is an identity number or an account, or a table with these or with telephone
 // numbers. It must be private.
-func (f Field) isIdentifying() bool {
-	identifies := func(column Field) bool { return column.isIdentifying() || column.Type == procedure.FieldPhone }
+func isIdentifying(f Field) bool {
+	identifies := func(column Field) bool { return isIdentifying(column) || column.Type == procedure.FieldPhone }
 	return f.Type == procedure.FieldID || f.Type == procedure.FieldAccount || slices.ContainsFunc(f.Columns, identifies)
 }
 
 // hasSamePlaces reports whether two fields have the same decimal places. An unknown field passes: it is
 // reported elsewhere.
-func (d *Definition) hasSamePlaces(f Field, other string) bool {
+func hasSamePlaces(d *Definition, f Field, other string) bool {
 	return d.Field(other) == nil || d.Field(other).Places == f.Places
 }
 
@@ -49,29 +39,29 @@ func (c *checker) checkNumberSettings(f Field) {
 	switch bound := c.d.Field(f.Within); {
 	case f.Type != procedure.FieldNumber && (f.Places != 0 || f.Unit != ""):
 		c.addFlaw("form.places", "仅数字字段可设置小数位数和计量单位")
-	case f.Places < 0 || f.Places > maxPlaces:
-		c.addFlaw("form.places", "小数最多 %d 位", maxPlaces)
+	case f.Places < 0 || f.Places > MaxPlaces:
+		c.addFlaw("form.places", "小数最多 %d 位", MaxPlaces)
 	case f.Unit != strings.TrimSpace(f.Unit) || strings.IndexAny(f.Unit, "0123456789.") == 0:
 		c.addFlaw("form.places", "计量单位不得以数字开头，首尾不得有空格")
-	case !c.d.hasSamePlaces(f, f.Within):
-		c.addFlaw("form.within", "本字段以%s为限，两者的小数位数须一致", c.d.displayName(f.Within))
+	case !hasSamePlaces(c.d, f, f.Within):
+		c.addFlaw("form.within", "本字段以%s为限，两者的小数位数须一致", c.d.DisplayName(f.Within))
 	case f.Least == 0:
 	case !slices.Contains(counted, f.Type):
 		c.addFlaw("form.least", "仅数字、金额、多选和表格字段可设置下限")
-	case f.Least < 0 || f.Least > f.limit():
-		c.addFlaw("form.least", "下限不得为负数，也不得大于上限 %s", f.formatNumber(f.limit()))
+	case f.Least < 0 || f.Least > f.Limit():
+		c.addFlaw("form.least", "下限不得为负数，也不得大于上限 %s", f.FormatNumber(f.Limit()))
 	case f.Type == procedure.FieldChoices && f.Least > int64(len(f.Choices)):
 		c.addFlaw("form.least", "要求至少选择 %d 项，但仅有 %d 个选项", f.Least, len(f.Choices))
 	case bound != nil && bound.Least < f.Least:
 		c.addFlaw("form.least", "%s小于 %s 时，本字段无法通过校验。请为前者设置不低于该值的下限",
-			c.d.displayName(f.Within), f.formatNumber(f.Least))
+			c.d.DisplayName(f.Within), f.FormatNumber(f.Least))
 	}
 }
 
 // checkColumns checks the columns of a table. Column names have their own namespace.
 func (c *checker) checkColumns(f Field) {
-	if (f.Type == procedure.FieldRows) != (len(f.Columns) > 0) || len(f.Columns) > maxColumns {
-		c.addFlaw("form.columns", "表格字段须有 1 至 %d 列，其他字段不得设置列", maxColumns)
+	if (f.Type == procedure.FieldRows) != (len(f.Columns) > 0) || len(f.Columns) > MaxColumns {
+		c.addFlaw("form.columns", "表格字段须有 1 至 %d 列，其他字段不得设置列", MaxColumns)
 		return
 	}
 
@@ -100,9 +90,9 @@ func (c *checker) checkColumns(f Field) {
 			c.addFlaw("form.columns", "仅单行文字列可设为各行不得重复")
 		case !slices.Contains(columnTypes, column.Type):
 			c.addFlaw("form.columns", "列的类型仅限%s", joinWords(columnTypes, func(t procedure.FieldType) string {
-				return typeWords[t]
+				return TypeWords[t]
 			}))
-		case !equalJSON(plain, column):
+		case !EqualJSON(plain, column):
 			c.addFlaw("form.columns",
 				"列仅可设置名称、类型、说明、选项、上下限和是否必填；填写人、填写条件和查看范围请在表格字段上统一设置")
 		case slices.ContainsFunc(f.Columns[:i], func(o Field) bool { return o.Title == column.Title }):
@@ -115,56 +105,40 @@ func (c *checker) checkColumns(f Field) {
 	c.at, c.names = at, names
 }
 
-func (f Field) describeType() string {
-	var details []string
-	if f.Places > 0 {
-		details = append(details, procedure.NumberText(int64(f.Places), 0, "位小数"))
+// checkPastDateSetting checks that Field.Happened is set only on a date that a user enters, and
+// contradicts no other limit.
+func (c *checker) checkPastDateSetting(f Field) {
+	switch bound := c.d.Field(f.Within); {
+	case f.Happened == "":
+	case f.Happened.Title() == "" || f.Type != procedure.FieldDate || f.Computed != nil || f.Ahead != nil:
+		c.addFlaw("form.happened", "仅手工填写的日期字段可限定为已发生的日期，且不得同时设置提前时长")
+	case f.Happened == DuringStage && f.At == "":
+		c.addFlaw("form.happened", "发起时填写的日期和表格中的日期，仅可限定为不晚于填写当天")
+	case bound != nil && bound.At == f.At && bound.Ahead != nil:
+		c.addFlaw("form.happened", "本字段不得早于%s，但该日期晚于填写当天，无法通过校验", c.d.DisplayName(f.Within))
 	}
-	if f.Unit != "" {
-		details = append(details, f.Unit)
-	}
-	if f.Happened != "" {
-		details = append(details, f.Happened.Title())
-	}
-	if f.Lists != "" {
-		details = append(details, "须包含指定人员")
-	}
-	if f.Unique {
-		details = append(details, "各行不得重复")
-	}
-
-	if f.Invoice != "" {
-		details = append(details, "按"+invoicePartTitles[f.Invoice]+"查重")
-	}
-	if f.Unprinted {
-		details = append(details, "不在文书中打印")
-	}
-	if f.Least > 0 {
-		details = append(details, "下限 "+f.formatNumber(f.Least))
-	}
-
-	return typeWords[f.Type] + textIf(len(details) > 0, "（"+strings.Join(details, "，")+"）")
 }
 
-func (f Field) describeChoices() string {
-	return joinWords(f.Choices, func(c Choice) string { return c.Title + textIf(c.Group != "", "（"+c.Group+"）") })
+// endsFixedPeriod reports whether f is a date that is computed by adding a legally fixed period to another date.
+func endsFixedPeriod(f Field) bool {
+	return f.Op() == OpAfter && f.Computed.Period != nil && f.Computed.Period.Fixed
 }
 
-// addColumnStatements adds to all a description of each column of the table f and of their order, for
-// comparing two versions.
-func (f Field) addColumnStatements(all *statements) {
-	key, what := "field "+f.Name, "字段「"+f.Title+"」"
-	all.add(key+"/columns", what+"的列设置", joinWords(f.Columns, func(c Field) string { return c.Title }))
-	for _, c := range f.Columns {
-		all.add(
-			key+"/!"+c.Name,
-			what+"的「"+c.Title+"」列",
-			c.Title,
-			c.describeType(),
-			c.describeChoices(),
-			textIf(c.Optional, "选填"),
-			c.Help,
-			textIf(c.Most > 0, "上限 "+c.formatNumber(c.Most)),
-		)
+// checkInvoiceColumns allows one column for the number and one for the code, in a table of the filing. A later stage
+// may be repeated, and its form then no longer has the invoices that were paid before.
+func (c *checker) checkInvoiceColumns(f Field) {
+	declared := slicex.Filter(f.Columns, func(column Field) bool { return column.Invoice != "" })
+	isUnfit := func(column Field) bool {
+		return column.Type != procedure.FieldText || InvoicePartTitles[column.Invoice] == ""
+	}
+
+	switch {
+	case f.Invoice != "" || slices.ContainsFunc(declared, isUnfit):
+		c.addFlaw("form.columns", "仅表格的单行文字列可设为发票号码或发票代码")
+	case len(declared) == 0:
+	case f.At != "":
+		c.addFlaw("form.columns", "仅发起时填写的表格可设置发票号码列")
+	case len(f.ColumnsWith(InvoiceNumber)) != 1 || len(f.ColumnsWith(InvoiceCode)) > 1:
+		c.addFlaw("form.columns", "发票号码须设一列，发票代码最多设一列")
 	}
 }

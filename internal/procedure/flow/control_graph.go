@@ -7,24 +7,25 @@ import (
 	"gongzhi/internal/slicex"
 )
 
-// graph is the control-flow graph of a definition. It has every path that a case can take, and some that none can: a
+// ControlGraph is the control-flow graph of a definition. It has every path that a case can take, and some that none can: a
 // condition may come out either way, unless it is one that the graph was asked to decide. So what holds on all its
 // paths holds for all cases.
-type graph struct {
+type ControlGraph struct {
 	d     *Definition
 	after map[string]string // the line that follows each line; the last of a lane is followed by what follows the lanes
-	nodes []*vertex         // the first is where a case begins
+	nodes []*Vertex         // the first is where a case begins
 }
 
-// vertex is a line, with the last answers of the stages that decided conditions read.
-type vertex struct {
+// Vertex is a line, with the last answers of the stages that decided conditions read.
+type Vertex struct {
 	line  *Line
 	known Values
-	arcs  []arc
+	arcs  []Arc
 }
 
-type arc struct {
-	from, to *vertex
+// Arc leads from a vertex to one that can follow it, or to nil if the case ends.
+type Arc struct {
+	from, to *Vertex
 	done     bool // the line was carried out: not skipped, returned, left unanswered or left without its fields
 	returns  bool // a return or a correction
 	answer   procedure.Answer
@@ -32,10 +33,10 @@ type arc struct {
 	replaces string
 }
 
-// newGraph builds d's control-flow graph. It evaluates the conditions of the lines in decided, which may read only
+// NewControlGraph builds d's control-flow graph. It evaluates the conditions of the lines in decided, which may read only
 // answers of stages; every other condition gets an arc for both results.
-func newGraph(d *Definition, decided []string) *graph {
-	g := &graph{d: d, after: map[string]string{}}
+func NewControlGraph(d *Definition, decided []string) *ControlGraph {
+	g := &ControlGraph{d: d, after: map[string]string{}}
 	g.linkSuccessors(d.Order, "")
 	var tracked []string
 	for _, name := range decided {
@@ -44,14 +45,14 @@ func newGraph(d *Definition, decided []string) *graph {
 		}
 	}
 
-	at := func(name string, known Values) *vertex {
-		i := slices.IndexFunc(g.nodes, func(v *vertex) bool {
+	at := func(name string, known Values) *Vertex {
+		i := slices.IndexFunc(g.nodes, func(v *Vertex) bool {
 			return v.line.Name == name && !slices.ContainsFunc(tracked, func(stage string) bool {
 				return v.known.Get(stage).Is != known.Get(stage).Is
 			})
 		})
 		if i < 0 {
-			i, g.nodes = len(g.nodes), append(g.nodes, &vertex{line: d.Line(name), known: known})
+			i, g.nodes = len(g.nodes), append(g.nodes, &Vertex{line: d.Line(name), known: known})
 		}
 		return g.nodes[i]
 	}
@@ -65,7 +66,7 @@ func newGraph(d *Definition, decided []string) *graph {
 			if answer != procedure.NoAnswer && slices.Contains(tracked, l.Name) {
 				known = known.With(Value{Name: l.Name, Is: string(answer)})
 			}
-			a := arc{
+			a := Arc{
 				from:    v,
 				done:    done,
 				returns: answer == procedure.Return,
@@ -90,7 +91,7 @@ func newGraph(d *Definition, decided []string) *graph {
 }
 
 // linkSuccessors fills in g.after for a list and its nested lists. after is the line that follows the list.
-func (g *graph) linkSuccessors(list []Line, after string) {
+func (g *ControlGraph) linkSuccessors(list []Line, after string) {
 	for _, l := range slices.Backward(list) {
 		g.after[l.Name] = after
 		for _, inner := range l.Lists() {
@@ -102,7 +103,7 @@ func (g *graph) linkSuccessors(list []Line, after string) {
 
 // addExits calls add for each line that can follow l when l's condition holds; to is "" after an end, and done is
 // arc.done. A direct return needs no arc of its own: Advance skips only lines whose inputs are unchanged.
-func (g *graph) addExits(l *Line, add func(to string, answer procedure.Answer, done bool)) {
+func (g *ControlGraph) addExits(l *Line, add func(to string, answer procedure.Answer, done bool)) {
 	next := func(to string) string {
 		if to == "" || to == Onward {
 			return g.after[l.Name]
@@ -116,12 +117,12 @@ func (g *graph) addExits(l *Line, add func(to string, answer procedure.Answer, d
 		for _, inner := range l.Lists() {
 			add(inner[0].Name, procedure.NoAnswer, true)
 		}
-	case l.objectionStage() != "":
+	case l.ObjectionStage() != "":
 		add(g.d.lineAfterObjections(*l, next("")), procedure.NoAnswer, true)
-		add(l.objectionStage(), procedure.NoAnswer, true)
+		add(l.ObjectionStage(), procedure.NoAnswer, true)
 	case l.Phase != "":
 		add(next(""), procedure.NoAnswer, true)
-		for _, change := range slices.DeleteFunc(slices.Clone(g.d.Order), func(o Line) bool { return !o.isAnytime() }) {
+		for _, change := range slices.DeleteFunc(slices.Clone(g.d.Order), func(o Line) bool { return !o.IsAnytime() }) {
 			add(change.Name, procedure.NoAnswer, true)
 		}
 	case l.Ask == nil:
@@ -135,22 +136,22 @@ func (g *graph) addExits(l *Line, add func(to string, answer procedure.Answer, d
 
 // addCorrectionArcs adds the arcs from a stage that corrects the application back to the first lines that have
 // read a field of it.
-func (g *graph) addCorrectionArcs() {
-	if !g.d.isCorrectable() {
+func (g *ControlGraph) addCorrectionArcs() {
+	if !g.d.IsCorrectable() {
 		return
 	}
 
-	names := append(g.d.fieldsAskedAt(""), string(procedure.AtCommunities))
-	var more []arc
+	names := append(g.d.FieldsAskedAt(""), string(procedure.AtCommunities))
+	var more []Arc
 	for _, name := range names {
-		reads := func(v *vertex) bool { return slices.Contains(g.d.dependencies(*v.line), name) }
-		for _, reader := range g.search("", func(a arc) bool { return reads(a.from) }).order {
+		reads := func(v *Vertex) bool { return slices.Contains(g.d.dependencies(*v.line), name) }
+		for _, reader := range g.Search("", func(a Arc) bool { return reads(a.from) }).order {
 			if !reads(reader) {
 				continue
 			}
 			for _, v := range g.nodes {
-				if v.line.Ask != nil && v.line.Ask.Corrects && g.d.isLater(v.line.Name, reader.line.Name) {
-					more = append(more, arc{from: v, to: reader, returns: true})
+				if v.line.Ask != nil && v.line.Ask.Corrects && g.d.IsLater(v.line.Name, reader.line.Name) {
+					more = append(more, Arc{from: v, to: reader, returns: true})
 				}
 			}
 		}
@@ -161,8 +162,8 @@ func (g *graph) addCorrectionArcs() {
 	}
 }
 
-// markReplacement records that an answer of a stage stands for a display.
-func (g *graph) markReplacement(stage string, answer procedure.Answer, display string) {
+// MarkReplacement records that an answer of a stage stands for a display.
+func (g *ControlGraph) MarkReplacement(stage string, answer procedure.Answer, display string) {
 	for _, v := range g.nodes {
 		for i, a := range v.arcs {
 			if v.line.Name == stage && a.answer == answer {
@@ -174,16 +175,16 @@ func (g *graph) markReplacement(stage string, answer procedure.Answer, display s
 
 // searchResult is the result of a breadth-first search.
 type searchResult struct {
-	order []*vertex
-	by    map[*vertex]arc
-	first map[*vertex]bool
+	order []*Vertex
+	by    map[*Vertex]Arc
+	first map[*Vertex]bool
 }
 
-// search returns the vertices that a breadth-first search reaches after the line from was carried out, or from the
+// Search returns the vertices that a breadth-first search reaches after the line from was carried out, or from the
 // filing if from is empty. Beyond the first step it follows no arc for which closed returns true.
-func (g *graph) search(from string, closed func(arc) bool) searchResult {
-	r := searchResult{by: map[*vertex]arc{}, first: map[*vertex]bool{}}
-	visit := func(a arc, first bool) {
+func (g *ControlGraph) Search(from string, closed func(Arc) bool) searchResult {
+	r := searchResult{by: map[*Vertex]Arc{}, first: map[*Vertex]bool{}}
+	visit := func(a Arc, first bool) {
 		if _, seen := r.by[a.to]; !seen && a.to != nil {
 			r.order = append(r.order, a.to)
 			r.by[a.to], r.first[a.to] = a, first
@@ -191,7 +192,7 @@ func (g *graph) search(from string, closed func(arc) bool) searchResult {
 	}
 
 	if from == "" {
-		visit(arc{to: g.nodes[0]}, true)
+		visit(Arc{to: g.nodes[0]}, true)
 	}
 
 	for _, v := range g.nodes {
@@ -213,15 +214,15 @@ func (g *graph) search(from string, closed func(arc) bool) searchResult {
 	return r
 }
 
-// find returns a vertex at which a line can be carried out, or nil.
-func (r searchResult) find(line string) *vertex {
-	return slicex.First(r.order, func(v *vertex) bool {
-		return v.line.Name == line && slices.ContainsFunc(v.arcs, func(a arc) bool { return a.done })
+// Find returns a vertex at which a line can be carried out, or nil.
+func (r searchResult) Find(line string) *Vertex {
+	return slicex.First(r.order, func(v *Vertex) bool {
+		return v.line.Name == line && slices.ContainsFunc(v.arcs, func(a Arc) bool { return a.done })
 	})
 }
 
-// pathTo returns the arcs by which the search has reached a vertex, in order.
-func (r searchResult) pathTo(to *vertex) (arcs []arc) {
+// PathTo returns the arcs by which the search has reached a vertex, in order.
+func (r searchResult) PathTo(to *Vertex) (arcs []Arc) {
 	for v := to; r.by[v].from != nil; v = r.by[v].from {
 		arcs = append(arcs, r.by[v])
 		if r.first[v] {
@@ -230,4 +231,23 @@ func (r searchResult) pathTo(to *vertex) (arcs []arc) {
 	}
 	slices.Reverse(arcs)
 	return arcs
+}
+
+// SearchAvoiding returns the vertices reachable after the line from without carrying out a line in guard. returns says
+// whether returns and corrections are followed too.
+func (g *ControlGraph) SearchAvoiding(from string, guard []string, returns bool) searchResult {
+	return g.Search(from, func(a Arc) bool {
+		isReplaced := a.replaces != "" && slices.Contains(guard, a.replaces)
+		return (a.done && slices.Contains(guard, a.from.line.Name)) || isReplaced || (a.returns && !returns)
+	})
+}
+
+// SearchWithoutTest returns the vertices reachable after the line from without passing the line named test or
+// taking any of the conditional jumps in all, whose order thus does not matter. It follows returns and corrections
+// only if from is empty.
+func (g *ControlGraph) SearchWithoutTest(from, test string, all []string) searchResult {
+	return g.Search(from, func(a Arc) bool {
+		return a.from.line.Name == test || (a.done && slices.Contains(all, a.from.line.Name)) ||
+			(a.returns && from != "")
+	})
 }

@@ -48,10 +48,10 @@ func (p *Published) Refit(
 	}
 
 	filled := slices.ContainsFunc(from.formMembers(), func(f Field) bool {
-		return from.inLane(f.At) && form[f.Name] != nil
+		return from.InLane(f.At) && form[f.Name] != nil
 	})
-	if filled && !sameLanes(from, to) {
-		return Refit{Refusal: changedLanes}, nil
+	if filled && !SameLanes(from, to) {
+		return Refit{Refusal: ChangedLanes}, nil
 	}
 	if from.Classify(raw).Discreet != to.Classify(raw).Discreet {
 		return Refit{Refusal: "新版修改了社区回避的条件"}, nil
@@ -73,7 +73,7 @@ func (p *Published) Refit(
 		switch v := is.Get(f.Name); {
 		case form[f.Name] != nil && v.Is != was.Get(f.Name).Is, !f.acceptsStoredNumber(v, from.Field(f.Name), is):
 			return Refit{Refusal: fieldChangedText(f)}, nil
-		case v.Is == "" && f.needsValueAfter(from) && is.Hold(f.When) && !to.isPerSet(f):
+		case v.Is == "" && f.needsValueAfter(from) && is.Hold(f.When) && !to.IsPerSet(f):
 			fit.Missing = append(fit.Missing, f.Name)
 		}
 	}
@@ -89,7 +89,7 @@ func (f Field) needsValueAfter(old *Definition) bool {
 
 // isNewlyComputed reports whether f is computed, and is new (old is nil) or has another formula or condition than old.
 func (f Field) isNewlyComputed(old *Field) bool {
-	return f.Computed != nil && (old == nil || !equalJSON(old.Computed, f.Computed) || !equalJSON(old.When, f.When))
+	return f.Computed != nil && (old == nil || !EqualJSON(old.Computed, f.Computed) || !EqualJSON(old.When, f.When))
 }
 
 // readAllFields returns the stored values of this version's fields, whichever stage asks for them, except
@@ -109,15 +109,15 @@ func (p *Published) readAllFields(
 	who.Stage = "(after the last line)"
 	d.Order = append(slices.Clip(d.Order), Line{Name: who.Stage})
 
-	r, err := intake{
+	r, err := FormIntake{
 		reads,
 		&Published{Definition: &d, Procedure: p.Procedure},
-	}.readForm(ctx, mustMarshal(own), who, now)
+	}.ReadForm(ctx, MustMarshal(own), who, now)
 	if err != nil {
 		return nil, err
 	}
 
-	return r.values, nil
+	return r.Values, nil
 }
 
 func fieldChangedText(f Field) string {
@@ -130,7 +130,7 @@ func otherBandsText(from, to *Definition, f Field) string {
 	if source == "" {
 		return "新版修改了「" + f.Title + "」的分档条件，在办件无法重新计算。请按原版本办理，或办结后按新版重新申请"
 	}
-	return "新版「" + f.Title + "」的分档需引用" + to.fieldDisplayName(source) + "，在办件缺少该字段或该字段保密。" +
+	return "新版「" + f.Title + "」的分档需引用" + to.FieldDisplayName(source) + "，在办件缺少该字段或该字段保密。" +
 		"请发布分档不引用该字段的版本，或办结后按新版重新申请"
 }
 
@@ -151,7 +151,7 @@ func fieldRefusal(from, to *Definition, f Field, v Value, stored bool) string {
 		return "新版修改了保密字段的长期保存设置"
 	case stored && !private && next.hasOtherBands(f):
 		return otherBandsText(from, to, *next)
-	case (stored || private) && !equalJSON(f.comparablePart(), next.comparablePart()), private && f.isNarrowedBy(*next):
+	case (stored || private) && !EqualJSON(f.comparablePart(), next.comparablePart()), private && f.isNarrowedBy(*next):
 		return fieldChangedText(f)
 	}
 
@@ -167,7 +167,7 @@ func fieldRefusal(from, to *Definition, f Field, v Value, stored bool) string {
 
 // isNarrowedBy reports whether the limits of next may refuse a value that f accepts.
 func (f Field) isNarrowedBy(next Field) bool {
-	return f.limit() > next.limit() || f.Least < next.Least || f.Within != next.Within
+	return f.Limit() > next.Limit() || f.Least < next.Least || f.Within != next.Within
 }
 
 // describeNewReaders returns a sentence for each stage whose holders read private fields under the new version,
@@ -177,15 +177,15 @@ func describeNewReaders(from, to *Definition) (all []string) {
 		old := from.Stage(l.Name)
 		isSame := l.Ask != nil &&
 			old != nil &&
-			equalJSON(old.starters(), l.Ask.starters()) &&
-			equalJSON(from.Seat(old.Who), to.Seat(l.Ask.Who))
+			EqualJSON(old.Starters(), l.Ask.Starters()) &&
+			EqualJSON(from.Seat(old.Who), to.Seat(l.Ask.Who))
 		fields := slices.DeleteFunc(slices.Clone(to.Form), func(f Field) bool {
 			was := from.Field(f.Name)
 			return was == nil || !slices.Contains(f.Only, l.Name) || (isSame && slices.Contains(was.Only, l.Name))
 		})
 		if len(fields) > 0 {
 			all = append(all,
-				joinWords(l.Ask.starters(), to.describeWho)+"在「"+l.Ask.Title+"」可查看保密的"+QuoteTitles(fields))
+				joinWords(l.Ask.Starters(), to.DescribeWho)+"在「"+l.Ask.Title+"」可查看保密的"+QuoteTitles(fields))
 		}
 	}
 	return all
@@ -214,9 +214,31 @@ func (f Field) comparablePart() Field {
 // unchanged Within bound.
 func (f Field) acceptsStoredNumber(v Value, old *Field, form Values) bool {
 	n, err := strconv.ParseInt(v.Is, 10, 64)
-	if old == nil || err != nil || !f.isNumeric() {
+	if old == nil || err != nil || !f.IsNumeric() {
 		return true
 	}
 	bound, none := strconv.ParseInt(form.Get(f.Within).Is, 10, 64)
-	return n <= f.limit() && n >= f.Least && (none != nil || n <= bound || f.Within == old.Within)
+	return n <= f.Limit() && n >= f.Least && (none != nil || n <= bound || f.Within == old.Within)
+}
+
+// ChangedLanes is the reason to refuse another version that changes the fields of lanes which a case has reached.
+const ChangedLanes = "本办件已到达同时办理、分单位办理或定期办理的步骤，新版修改了其中分别填写的字段，或增加了对这些字段的引用"
+
+// SameLanes reports whether old and next have the same lane fields, and next reads no lane field that
+// old does not read.
+func SameLanes(old, next *Definition) bool {
+	outlines := func(d *Definition) (all []Field) {
+		for _, f := range d.Form {
+			if d.InLane(f.At) {
+				// The wording may change. The title is reused to compare in which lanes the field is filled in.
+				f.Title, f.Help = d.DescribeSets(f.At)+d.unitsField(f.At), ""
+				all = append(all, f)
+			}
+		}
+		return all
+	}
+	was, is := old.UsedNames(), next.UsedNames()
+	return EqualJSON(outlines(old), outlines(next)) && !slices.ContainsFunc(next.EmptyLaneValues(), func(v Value) bool {
+		return slices.Contains(is, v.Name) && !slices.Contains(was, v.Name)
+	})
 }

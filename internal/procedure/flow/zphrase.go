@@ -1,0 +1,26 @@
+package flow
+
+import (
+	"slices"
+	"strings"
+
+	"gongzhi/internal/slicex"
+)
+
+// textIf returns words if condition is true, and "" otherwise.
+func textIf(condition bool, words string) string {
+	if condition {
+		return words
+	}
+	return ""
+}
+
+// joinWords converts each element of a list to text, and joins the texts with 、.
+func joinWords[T any](list []T, word func(T) string) string {
+	return strings.Join(slicex.Map(list, word), "、")
+}
+
+// ContainsAny reports whether text contains one of the words.
+func ContainsAny(text string, words ...string) bool {
+	return slices.ContainsFunc(words, func(word string) bool { return strings.Contains(text, word) })
+}

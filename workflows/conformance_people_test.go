@@ -8,7 +8,7 @@ import (
 
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/catalog"
-	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/library"
 )
 
 // withTemplates are the procedures of the catalogue and the templates of the library, by kind or name.
@@ -17,8 +17,8 @@ func withTemplates() map[string]procedure.Procedure {
 	for _, p := range catalog.All() {
 		all[string(p.Kind)] = p
 	}
-	for _, name := range flow.Templates() {
-		all["template "+name] = flow.Template(name).Procedure()
+	for _, name := range library.Templates() {
+		all["template "+name] = library.Template(name).Procedure()
 	}
 	return all
 }

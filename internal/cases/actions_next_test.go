@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/polls/consent"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/library"
 	"gongzhi/internal/procedure/graph"
 	"gongzhi/internal/record"
 )
@@ -208,7 +209,7 @@ func TestOnlyAReferralAnnouncesTheRuling(t *testing.T) {
 
 func TestASupplementIsTheResidentsOwn(t *testing.T) {
 	t.Parallel()
-	loaded := Loaded{Proc: flow.Template("lift").Expand().Procedure()}
+	loaded := Loaded{Proc: library.Template("lift").Expand().Procedure()}
 	stage, _ := loaded.Proc.Stage("screen")
 	option, _ := stage.Option(flow.AskSupplement)
 	require.Contains(t, loaded.describeNextStep(option, record.Task{Stage: stage.Name}), "补正（申请人，可由社区主任代办）")

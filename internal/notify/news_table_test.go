@@ -14,6 +14,7 @@ import (
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/catalog"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/library"
 )
 
 var update = flag.Bool("update", false, "write testdata/news.txt anew")
@@ -53,8 +54,8 @@ func describeNews(t *testing.T, p procedure.Procedure, stage procedure.Stage, a 
 func TestNewsOfEveryAnswer(t *testing.T) {
 	t.Parallel()
 	all := catalog.All()
-	for _, name := range flow.Templates() {
-		published, err := flow.Publish(flow.Template(name).Text(), "XW", procedure.Kind("template-"+name), 1)
+	for _, name := range library.Templates() {
+		published, err := flow.Publish(library.Template(name).Text(), "XW", procedure.Kind("template-"+name), 1)
 		require.NoError(t, err)
 		all = append(all, published.Procedure)
 	}

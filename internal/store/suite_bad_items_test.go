@@ -15,7 +15,7 @@ import (
 	"gongzhi/internal/cases/damage"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/procedure"
-	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/library"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 	"gongzhi/internal/store/storetest"
@@ -185,7 +185,7 @@ func testBadErasedFile(t *testing.T, b storetest.Bundle) {
 func testBadDefinition(t *testing.T, b storetest.Bundle) {
 	other := storetest.OpenURL(t, b.URL)
 	for _, kind := range []procedure.Kind{"xw-bad", "xw-good"} {
-		version := &record.DefinitionVersion{By: "甲", At: storetest.Now, Text: flow.Template("simple").Text()}
+		version := &record.DefinitionVersion{By: "甲", At: storetest.Now, Text: library.Template("simple").Text()}
 		d := record.Definition{Kind: kind, District: "XW", Version: 1}
 		require.NoError(t, b.SaveDefinition(t.Context(), d, version, record.AuditEntry{}))
 	}

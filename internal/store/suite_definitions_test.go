@@ -8,13 +8,14 @@ import (
 
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/library"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/storetest"
 )
 
 func testDefinitions(t *testing.T, b storetest.Bundle) {
 	ctx, other := t.Context(), storetest.OpenURL(t, b.URL)
-	text := flow.Template("simple")
+	text := library.Template("simple")
 	d := record.Definition{Kind: "xw-simple", District: "XW", Draft: text.Text()}
 	save := func(v *record.DefinitionVersion) error { return b.SaveDefinition(ctx, d, v, record.AuditEntry{}) }
 	require.NoError(t, save(nil))

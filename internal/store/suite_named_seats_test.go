@@ -9,6 +9,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/library"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/storetest"
 )
@@ -74,7 +75,7 @@ func testNamedSeats(t *testing.T, bundle storetest.Bundle) {
 	require.NoError(t, err)
 	require.Equal(t, []string{"乙局的财务"}, asked("", false, "LH-A", "LH-B"))
 
-	d := flow.Template("simple")
+	d := library.Template("simple")
 	d.Stage("review").Who = flow.Who{Role: post.Role, At: "district"}
 	stored := record.Definition{Kind: "lh-simple", District: "LH", Version: 1}
 	require.NoError(t, bundle.SaveDefinition(ctx, stored, &record.DefinitionVersion{

@@ -11,7 +11,7 @@ import (
 	"gongzhi/internal/notify"
 	"gongzhi/internal/platform/retry"
 	"gongzhi/internal/procedure"
-	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/library"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/peoplestore"
 	"gongzhi/internal/store/storetest"
@@ -138,7 +138,7 @@ func testDeparted(t *testing.T, b storetest.Bundle) {
 // testResidentTexts: the number and the result go to the mobile in the form, by day, and not without limit.
 func testResidentTexts(t *testing.T, bundle storetest.Bundle) {
 	staff(t, bundle)
-	ctx, text := t.Context(), flow.Template("report").Text()
+	ctx, text := t.Context(), library.Template("report").Text()
 	d := record.Definition{Kind: "xw-report", District: "XW", Draft: text}
 	require.NoError(t, bundle.SaveDefinition(ctx, d, nil, record.AuditEntry{}))
 	d.Revision = 1

@@ -12,6 +12,7 @@ import (
 	"gongzhi/internal/ops"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/library"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/storetest"
 )
@@ -131,7 +132,7 @@ func testOverview(t *testing.T, bundle storetest.Bundle) {
 // Of the waits of a district's own procedure, only a display is due soon.
 func testOverviewOfDefinedWaits(t *testing.T, b storetest.Bundle) {
 	storetest.SaveTree(t, b)
-	text := flow.Template("leave").Text()
+	text := library.Template("leave").Text()
 	d := record.Definition{Kind: "xw-leave", District: "XW", Draft: text}
 	require.NoError(t, b.SaveDefinition(t.Context(), d, nil, record.AuditEntry{}))
 

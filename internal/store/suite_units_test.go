@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/procedure"
-	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/library"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/storetest"
 )
@@ -316,7 +316,7 @@ func testUnitJoin(t *testing.T, bundle storetest.Bundle) {
 		require.NoError(t, bundle.SaveDefinition(
 			t.Context(),
 			record.Definition{Kind: procedure.Kind(d[0]), District: d[1], Version: 1},
-			&record.DefinitionVersion{At: storetest.Now, Text: flow.Template(d[2]).Text()},
+			&record.DefinitionVersion{At: storetest.Now, Text: library.Template(d[2]).Text()},
 			record.AuditEntry{},
 		))
 	}

@@ -9,7 +9,7 @@ import (
 
 	"gongzhi/internal/admissions/admission"
 	"gongzhi/internal/procedure"
-	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/library"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/storetest"
 )
@@ -26,7 +26,7 @@ func listed(t *testing.T, b storetest.Bundle, s record.Scope, f record.CaseFilte
 // whoever published it.
 func testSearchDefined(t *testing.T, b storetest.Bundle) {
 	storetest.SaveTree(t, b)
-	other, text := b.Reopen(t, storetest.WithCatalog(admission.Procedure())), flow.Template("report")
+	other, text := b.Reopen(t, storetest.WithCatalog(admission.Procedure())), library.Template("report")
 	d := record.Definition{Kind: "xw-report", District: "XW", Draft: text.Text()}
 	require.NoError(t, b.SaveDefinition(t.Context(), d, nil, record.AuditEntry{}))
 
@@ -60,7 +60,7 @@ func testSearchDefined(t *testing.T, b storetest.Bundle) {
 // A case that has ended has the amount of the payments that it has made.
 func testAmountAtTheEnd(t *testing.T, b storetest.Bundle) {
 	storetest.SaveTree(t, b)
-	d := record.Definition{Kind: "xw-relief", District: "XW", Draft: flow.Template("relief").Text()}
+	d := record.Definition{Kind: "xw-relief", District: "XW", Draft: library.Template("relief").Text()}
 	require.NoError(t, b.SaveDefinition(t.Context(), d, nil, record.AuditEntry{}))
 	version := &record.DefinitionVersion{By: "甲", At: storetest.Now, Text: d.Draft}
 	d.Revision, d.Version = 1, 1

@@ -8,6 +8,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/library"
+	"gongzhi/internal/procedure/flow/yamlfile"
 )
 
 func TestWhoDecidesNamesEachPostAndNotTheFiler(t *testing.T) {
@@ -22,14 +24,14 @@ func TestWhoDecidesNamesEachPostAndNotTheFiler(t *testing.T) {
 
 	file, err := os.ReadFile("../../internal/procedure/flow/testdata/spending.yaml")
 	require.NoError(t, err)
-	spending, err := flow.Read(file)
+	spending, err := yamlfile.Read(file)
 	require.NoError(t, err)
 	posts, conditional := deciders(spending)
 	require.Equal(t, []string{"党政办主任", "分管领导", "街道负责人", "党工委书记"}, posts)
 	require.True(t, conditional)
 
-	posts, _ = deciders(flow.Template("leave"))
+	posts, _ = deciders(library.Template("leave"))
 	require.Len(t, posts, 2, "a long leave needs both approvals")
-	_, conditional = deciders(flow.Template("simple"))
+	_, conditional = deciders(library.Template("simple"))
 	require.False(t, conditional)
 }

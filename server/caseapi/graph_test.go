@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/polls/votetest"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/yamlfile"
 	"gongzhi/server/servertest"
 )
 
@@ -23,7 +24,7 @@ func playFund(t *testing.T, script string, edits ...func(*flow.Definition)) (gra
 	world := votetest.New(t)
 	file, err := os.ReadFile("testdata/activity_fund.yaml")
 	require.NoError(t, err)
-	d, err := flow.Read(file)
+	d, err := yamlfile.Read(file)
 	require.NoError(t, err)
 	for _, edit := range edits {
 		edit(d)

@@ -9,6 +9,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/library"
 	"gongzhi/internal/record"
 	"gongzhi/internal/staff/vacancy"
 	"gongzhi/rules/identity"
@@ -23,9 +24,9 @@ import (
 // hotline's post. The note then tells the user why.
 func (s *Service) chooseTemplate(ctx context.Context, name string) (text *flow.Definition, note string, err error) {
 	district := access.From(ctx).District
-	local := flow.StreetTemplate(name)
+	local := library.StreetTemplate(name)
 	if local == nil || district == "" {
-		return flow.Template(name), "", nil
+		return library.Template(name), "", nil
 	}
 	if findOwnStreet(ctx) != nil {
 		return local, "街道自设的事项仅在本街道内办理，不能派给区级部门。", nil
@@ -39,12 +40,12 @@ func (s *Service) chooseTemplate(ctx context.Context, name string) (text *flow.D
 		return local, "本区尚无人担任「" + procedure.Hotline.Title() + "」岗位，复制的事项仅在街道内办理。" +
 			"如需派给区级部门，请先在「账号与岗位」中任命，再复制。", nil
 	}
-	return flow.Template(name), "", nil
+	return library.Template(name), "", nil
 }
 
 // listTemplates describes each template as the caller would get it.
 func (s *Service) listTemplates(ctx context.Context) (rows []TemplateRow, err error) {
-	for _, name := range flow.Templates() {
+	for _, name := range library.Templates() {
 		text, note, err := s.chooseTemplate(ctx, name)
 		if err != nil {
 			return nil, err

@@ -10,6 +10,7 @@ import (
 
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/library"
 	"gongzhi/internal/record"
 	"gongzhi/server/definitions"
 	"gongzhi/server/servertest"
@@ -150,7 +151,7 @@ func TestAFileOfAnotherDistrictFindsItsDepartmentsByName(t *testing.T) {
 		{why: "a code of this district", code: "XW-TJ", name: "区财政局", want: "XW-TJ"},
 		{why: "a community", code: "0901", name: "槐荫社区", want: "0901"},
 	} {
-		d := flow.Template("simple")
+		d := library.Template("simple")
 		d.Stage("review").Who = flow.Who{
 			Role:  procedure.DepartmentClerk,
 			At:    "district",

@@ -7,6 +7,7 @@ import (
 	"sync"
 
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/checker"
 	"gongzhi/internal/slicex"
 )
 
@@ -21,9 +22,9 @@ const (
 // checkResult holds the findings that depend only on the text of a definition. It is never modified.
 type checkResult struct {
 	digest       string
-	flaws        []flow.Flaw // found by flow.Check; if there are any, paths is empty
-	unlawful     []flow.Flaw // the violations of law that flow.CheckLaw found
-	doubts       []flow.Flaw // the warnings of flow.Doubts
+	flaws        []flow.Flaw // found by checker.Check; if there are any, paths is empty
+	unlawful     []flow.Flaw // the violations of law that checker.CheckLaw found
+	doubts       []flow.Flaw // the warnings of checker.Doubts
 	paths        []flow.Way
 	descriptions []string // the paths in words
 	steps        int
@@ -32,7 +33,7 @@ type checkResult struct {
 // checkDefinition checks d's structure and size (maxSteps). If both pass, it lists d's paths and legal violations.
 // digest is the cache key.
 func checkDefinition(d *flow.Definition, digest string) *checkResult {
-	proof := flow.CheckWithDoubts(d)
+	proof := checker.CheckWithDoubts(d)
 	c := &checkResult{digest: digest, flaws: proof.Flaws}
 	c.steps = slicex.Sum(proof.Ways, func(way flow.Way) int { return len(way.Steps) })
 	if c.steps > maxSteps {
@@ -51,7 +52,7 @@ func checkDefinition(d *flow.Definition, digest string) *checkResult {
 	}
 	c.doubts = proof.Doubts
 	d = d.Expand()
-	c.paths, c.unlawful = proof.Ways, flow.CheckLaw(d)
+	c.paths, c.unlawful = proof.Ways, checker.CheckLaw(d)
 	c.descriptions = slicex.Map(c.paths, d.Summarize)
 	return c
 }
@@ -79,7 +80,7 @@ type checkCache struct {
 	doubts  sync.Map // the []flow.Flaw of each published text that findDoubts was asked for, by digest
 }
 
-// findDoubts returns flow.Doubts of a published version. Each is checked once: the results are small, and no
+// findDoubts returns checker.Doubts of a published version. Each is checked once: the results are small, and no
 // new ones come often.
 func (cs *checkCache) findDoubts(ctx context.Context, d *flow.Definition) (doubts []flow.Flaw, err error) {
 	digest := flow.Digest(d.Text())
@@ -87,7 +88,7 @@ func (cs *checkCache) findDoubts(ctx context.Context, d *flow.Definition) (doubt
 		return known.([]flow.Flaw), nil
 	}
 	err = cs.turn.do(ctx, func() error {
-		doubts = flow.Doubts(d)
+		doubts = checker.Doubts(d)
 		cs.doubts.Store(digest, doubts)
 		return nil
 	})

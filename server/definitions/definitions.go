@@ -12,6 +12,9 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/checker"
+	"gongzhi/internal/procedure/flow/library"
+	"gongzhi/internal/procedure/flow/yamlfile"
 	"gongzhi/internal/record"
 	"gongzhi/server/rest"
 )
@@ -220,7 +223,7 @@ func (d loadedDefinition) outdated() []string {
 	if d.Retired {
 		return nil
 	}
-	return flow.Outdated(cmp.Or(d.inForce, d.text))
+	return checker.Outdated(cmp.Or(d.inForce, d.text))
 }
 
 func (d loadedDefinition) auditEntry(what string) record.AuditEntry {
@@ -317,7 +320,7 @@ func (s *Service) getDefinition(ctx context.Context, in *rest.KindPath) (*rest.R
 // returns nil if none.
 func (s *Service) diffDefinitions(before, text *flow.Definition) []flow.Difference {
 	if before == nil {
-		before = flow.Origin(text)
+		before = library.Origin(text)
 	}
 	if before == nil {
 		return nil
@@ -368,7 +371,7 @@ func (s *Service) createDefinition(
 	if text == nil {
 		return nil, procedure.Invalidf("definition.template", "请选择模板或文件。")
 	}
-	if flow.Template(text.Template) == nil {
+	if library.Template(text.Template) == nil {
 		text.Template = ""
 	}
 
@@ -479,6 +482,6 @@ func (s *Service) exportDefinition(ctx context.Context, in *definitionFileInput)
 		}
 		d.text = p.Source
 	}
-	file, err := flow.Write(d.text)
+	file, err := yamlfile.Write(d.text)
 	return rest.File(d.text.Name+".yaml", "application/yaml", file), err
 }

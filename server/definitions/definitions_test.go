@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/library"
 	"gongzhi/internal/record"
 	"gongzhi/server/caseapi"
 	"gongzhi/server/definitions"
@@ -87,7 +88,7 @@ func TestAnAdministratorAlonePublishes(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
 	w.Exec("DELETE FROM posts WHERE role = 'operator'")
-	w.Defines("xw-simple", flow.Template("simple"), false)
+	w.Defines("xw-simple", library.Template("simple"), false)
 	require.Equal(t,
 		1,
 		servertest.Read[definitions.DefinitionView](
@@ -135,8 +136,8 @@ func TestWhatHasAFlawIsNotPublished(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			w := servertest.New(t)
-			d := flow.Template("simple")
-			other := flow.Template("simple")
+			d := library.Template("simple")
+			other := library.Template("simple")
 			other.Name, other.Prefix = "另一个", "LG"
 			w.Defines("xw-other", other, true)
 			c.plant(d)
@@ -167,7 +168,7 @@ func TestWhatCannotBeRehearsedIsNotPublished(t *testing.T) {
 	w := servertest.New(t, func(o *servertest.Config) {
 		o.Rehearser = &servertest.Rehearsing{Refuses: procedure.Conflictf("rehearsal.vacant", "无法预演。")}
 	})
-	w.Defines("xw-simple", flow.Template("simple"), false)
+	w.Defines("xw-simple", library.Template("simple"), false)
 	servertest.RefusedWith(t,
 		w.As("admin").Do(http.MethodPost, servertest.SimplePath+"/versions", servertest.Object{"revision": 1}),
 		409,
@@ -178,7 +179,7 @@ func TestWhatCannotBeRehearsedIsNotPublished(t *testing.T) {
 func TestADefinitionIsItsDistrictsAlone(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
-	w.Defines("xw-simple", flow.Template("simple"), true)
+	w.Defines("xw-simple", library.Template("simple"), true)
 	w.Hires("admin2", "示例-外管", "HC", procedure.Admin)
 	w.Hires("director2", "示例-外主", "HC", procedure.CommunityDirector)
 	w.Hires("admin3", "示例-市管", "YT", procedure.Admin)
@@ -218,14 +219,14 @@ func TestADefinitionIsItsDistrictsAlone(t *testing.T) {
 // What a version hides stays hidden in its cases, whatever a later one says.
 func TestACaseKeepsItsVersion(t *testing.T) {
 	t.Parallel()
-	w, d := servertest.New(t), flow.Template("simple")
+	w, d := servertest.New(t), library.Template("simple")
 	d.Field("reason").Only = []string{"review"}
 
 	w.Defines("xw-simple", d, true)
 	require.NoError(t, w.SaveDefinition(
 		t.Context(),
 		record.Definition{Kind: "xw-simple", District: "XW", Revision: 1, Version: 2},
-		&record.DefinitionVersion{At: w.Now, Text: flow.Template("simple").Text()},
+		&record.DefinitionVersion{At: w.Now, Text: library.Template("simple").Text()},
 		record.AuditEntry{},
 	))
 	for version, want := range map[int][]string{1: {"reason"}, 2: nil} {

@@ -7,6 +7,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/checker"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 	"gongzhi/internal/staff/vacancy"
@@ -87,7 +88,7 @@ func (s *Service) withPostTitles(ctx context.Context, d loadedDefinition) (*flow
 }
 
 // staffFindings checks the units, posts and people that d names against roster, the district's staff. d must have
-// passed flow.Check.
+// passed checker.Check.
 func (s *Service) staffFindings(
 	ctx context.Context, d loadedDefinition, roster *vacancy.Roster,
 ) (flaws, warnings []flow.Flaw, err error) {
@@ -98,8 +99,8 @@ func (s *Service) staffFindings(
 	}
 
 	in := districtView{Roster: roster, code: d.District, units: units, drafted: text.Procedure()}
-	if flaws, warnings = flow.CheckIn(text, in); len(flaws) == 0 {
-		flaws = flow.CheckVacancies(text, roster.Held)
+	if flaws, warnings = checker.CheckIn(text, in); len(flaws) == 0 {
+		flaws = checker.CheckVacancies(text, roster.Held)
 	}
 
 	count := func(seat procedure.Seat) (all, vacant int) {
@@ -108,7 +109,7 @@ func (s *Service) staffFindings(
 		}
 		return roster.Count(in.drafted, seat)
 	}
-	return flaws, append(flow.Warnings(text, count), warnings...), nil
+	return flaws, append(checker.Warnings(text, count), warnings...), nil
 }
 
 // districtView is a district's units and staff, against which a draft is checked. It implements flow.District.

@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/library"
 	"gongzhi/internal/record"
 	"gongzhi/server/definitions"
 	"gongzhi/server/servertest"
@@ -16,7 +17,7 @@ import (
 func TestWhatADefinitionNamesMustBeInItsDistrict(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
-	w.Defines("xw-simple", flow.Template("simple"), false)
+	w.Defines("xw-simple", library.Template("simple"), false)
 	admin := w.As("admin")
 	cashier := servertest.Read[record.CustomPost](t,
 		admin.Do(http.MethodPost, "/post-types", servertest.Object{"title": "出纳", "level": "street"}))
@@ -68,7 +69,7 @@ func TestWhatADefinitionNamesMustBeInItsDistrict(t *testing.T) {
 		{flow.Who{Role: cashier.Role, At: "streets"}, 0, "（所在街道的财务，"},
 		{flow.Who{Role: "own.street.分管领导", At: "streets"}, 0, "本区未找到街道的「分管领导」"},
 	} {
-		d := flow.Template("simple")
+		d := library.Template("simple")
 		s := d.Stage("review")
 		s.Who = c.who
 		if c.votes > 0 {

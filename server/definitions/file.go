@@ -5,6 +5,7 @@ import (
 
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/yamlfile"
 	"gongzhi/internal/spreadsheet"
 )
 
@@ -12,7 +13,7 @@ import (
 // both is an error.
 func parseDefinitionFile(text string, saved []byte) (*flow.Definition, error) {
 	if len(saved) == 0 {
-		return flow.Read([]byte(text))
+		return yamlfile.Read([]byte(text))
 	}
 	if text != "" {
 		return nil, procedure.Invalidf("definition.unreadable", "file 和 bytes 仅可提供一项。")
@@ -22,5 +23,5 @@ func parseDefinitionFile(text string, saved []byte) (*flow.Definition, error) {
 			"不支持 Word、Excel 或压缩文件。请选择从「事项设计」导出的文件，或另存为纯文本。")
 	}
 	text, _ = spreadsheet.Decode(saved) // Read names the line of what could not be decoded
-	return flow.Read([]byte(text))
+	return yamlfile.Read([]byte(text))
 }

@@ -11,14 +11,16 @@ import (
 	"golang.org/x/text/encoding/unicode"
 
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/library"
+	"gongzhi/internal/procedure/flow/yamlfile"
 	"gongzhi/server/definitions"
 	"gongzhi/server/servertest"
 )
 
 func TestAnEditedFileIsImportedAndCanBeSaved(t *testing.T) {
 	t.Parallel()
-	admin, want := servertest.New(t).As("admin"), flow.Template("simple")
-	exported, err := flow.Write(want)
+	admin, want := servertest.New(t).As("admin"), library.Template("simple")
+	exported, err := yamlfile.Write(want)
 	require.NoError(t, err)
 	file := strings.NewReplacer("\n", "\r\n", "workday", "工作日").Replace(string(exported))
 	imports := func(body servertest.Object) *flow.Definition {

@@ -9,6 +9,7 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/checker"
 	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/record"
 )
@@ -60,11 +61,11 @@ func (s *Service) checkLinkedProcedures(
 		}
 
 		flaws, warnings = append(flaws, found...), append(warnings, warned...)
-		warnings = append(warnings, flow.WarnOfUnapprovedChild(d.text, *l, inForce[child.Kind])...)
+		warnings = append(warnings, checker.WarnOfUnapprovedChild(d.text, *l, inForce[child.Kind])...)
 	}
 
 	broken, err := s.findBrokenParents(ctx, d, all, posts)
-	return slices.Concat(flaws, flow.CheckNesting(d.Kind, inForce), broken), warnings, err
+	return slices.Concat(flaws, checker.CheckNesting(d.Kind, inForce), broken), warnings, err
 }
 
 // findBrokenParents returns a flaw for each procedure in use that can open the version in force but could
@@ -137,7 +138,7 @@ func (s *Service) checkChildStep(
 	intake hook.Intake,
 	who procedure.Filer,
 ) (flaws, warnings []flow.Flaw, err error) {
-	if flaws, warnings = flow.CheckOpen(d, l, child); len(flaws) > 0 || who.Actor.Unit == "" {
+	if flaws, warnings = checker.CheckOpen(d, l, child); len(flaws) > 0 || who.Actor.Unit == "" {
 		return flaws, warnings, nil
 	}
 	if who, err = s.Cases.FilerIn(ctx, who.District, who.Actor); err != nil {

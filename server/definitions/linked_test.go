@@ -10,13 +10,14 @@ import (
 
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/library"
 	"gongzhi/server/definitions"
 	"gongzhi/server/servertest"
 )
 
 // linking is the smallest template under a name of its own, which first opens some other procedures.
 func linking(name, prefix string, children ...procedure.Kind) *flow.Definition {
-	d := flow.Template("simple")
+	d := library.Template("simple")
 	d.Name, d.Prefix = name, prefix
 	for _, kind := range children {
 		d.Order = slices.Insert(d.Order, 0, flow.Line{

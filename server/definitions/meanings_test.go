@@ -8,6 +8,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/checker"
+	"gongzhi/internal/procedure/flow/library"
+	"gongzhi/internal/procedure/flow/yamlfile"
 	"gongzhi/server/definitions"
 	"gongzhi/server/servertest"
 )
@@ -17,7 +20,7 @@ func withoutMeanings(t *testing.T) *flow.Definition {
 	t.Helper()
 	file, err := os.ReadFile("testdata/format1.yaml")
 	require.NoError(t, err)
-	d, err := flow.Read(file)
+	d, err := yamlfile.Read(file)
 	require.NoError(t, err)
 	return d
 }
@@ -35,7 +38,7 @@ func TestAnEarlierFormatThatIgnoresARefusalIsListed(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
 	w.Defines("xw-simple", ignoringRefusal(t), true)
-	w.Defines("xw-major", flow.Template("major"), true)
+	w.Defines("xw-major", library.Template("major"), true)
 	doubts := map[string]int{}
 	for _, row := range servertest.ReadOK[definitions.DefinitionList](
 		t, w.As("admin").Do(http.MethodGet, "/definitions?doubts=true", nil),
@@ -65,7 +68,7 @@ func TestOneDeclaredMeaningTurnsTheWarningIntoAFlaw(t *testing.T) {
 
 func TestAPublishedVersionThatGrantsTooEarlyIsListed(t *testing.T) {
 	t.Parallel()
-	w, d := servertest.New(t), flow.Template("simple")
+	w, d := servertest.New(t), library.Template("simple")
 	d.Order = append([]flow.Line{{Name: "letter", Issue: &flow.Issue{Title: "批准通知书", Text: "特此告知。"}}}, d.Order...)
 	w.Defines("xw-simple", d, true)
 	list := servertest.ReadOK[definitions.DefinitionList](t,
@@ -76,11 +79,11 @@ func TestAPublishedVersionThatGrantsTooEarlyIsListed(t *testing.T) {
 
 func TestAVersionInForceKeepsItsWarningsDespiteAFlaw(t *testing.T) {
 	t.Parallel()
-	w, d := servertest.New(t), flow.Template("simple")
+	w, d := servertest.New(t), library.Template("simple")
 	letter := flow.Line{Name: "letter", Issue: &flow.Issue{Title: "批准通知书", Text: "特此告知。"}}
 	d.Order = append([]flow.Line{letter}, d.Order...)
 	d.Order = append(d.Order, flow.Line{Name: "unreachable", End: d.Line("done").End})
-	require.NotEmpty(t, flow.Check(d).Flaws)
+	require.NotEmpty(t, checker.Check(d).Flaws)
 	w.Defines("xw-simple", d, true)
 	list := servertest.ReadOK[definitions.DefinitionList](t,
 		w.As("admin").Do(http.MethodGet, "/definitions?doubts=true", nil))

@@ -12,6 +12,7 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/migration"
 	"gongzhi/internal/procedure/voting"
 	"gongzhi/internal/record"
 	"gongzhi/server/rest"
@@ -140,7 +141,7 @@ func (s *Service) previewRow(
 
 // migrationTrial is the dry run of one case, with the command's argument that would carry it out.
 type migrationTrial struct {
-	flow.Migration
+	migration.Migration
 	kase         record.Case
 	at           flow.Position
 	argument     procedure.Migrating
@@ -250,7 +251,7 @@ func (s *Service) dryRunMigration(ctx context.Context, number string, version in
 
 	t.at.Now = s.Clock.Now() // the workflow's time is that of its last step
 	t.isBusy = t.at.Track == nil || t.at.Suspended || t.at.Paused || t.at.Changing
-	t.Migration = flow.Migrate(old.Definition, next.Definition, t.at, fit)
+	t.Migration = migration.Migrate(old.Definition, next.Definition, t.at, fit)
 	if t.Refusal == "" {
 		t.readers = fit.Readers
 	}

@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/checker"
 	"gongzhi/internal/procedure/schedule"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
@@ -159,7 +160,7 @@ func (s *Service) collectFindings(ctx context.Context, d loadedDefinition) (find
 		return findings{}, err
 	}
 
-	found.flaws = append(found.flaws, flow.CheckConnections(d.text, registered)...)
+	found.flaws = append(found.flaws, checker.CheckConnections(d.text, registered)...)
 	found.flaws = append(found.flaws, proof.unlawful...)
 	held := slicex.Index(roster.Posts(), func(post record.Post) (procedure.Role, bool) { return post.Role, true })
 
@@ -181,7 +182,7 @@ func (s *Service) collectFindings(ctx context.Context, d loadedDefinition) (find
 		}
 	}
 
-	found.warnings = flow.WithoutWarningsOfTemplate(source, found.warnings)
+	found.warnings = checker.WithoutWarningsOfTemplate(source, found.warnings)
 	flaws, warnings, err := s.checkLinkedProcedures(ctx, d, roster.Posts())
 	found.flaws = source.LocateInSource(append(found.flaws, flaws...))
 	found.warnings = source.LocateInSource(slices.Concat(proof.doubts, found.warnings, warnings))

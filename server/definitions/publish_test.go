@@ -11,6 +11,7 @@ import (
 
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/library"
 	"gongzhi/internal/procedure/schedule"
 	"gongzhi/server/definitions"
 	"gongzhi/server/servertest"
@@ -39,7 +40,7 @@ func TestADraftIsRehearsedOnce(t *testing.T) {
 	t.Parallel()
 	g := &gated{gate: make(chan struct{})}
 	w := servertest.New(t, func(o *servertest.Config) { o.Rehearser = g })
-	w.Defines("xw-simple", flow.Template("simple"), false)
+	w.Defines("xw-simple", library.Template("simple"), false)
 	admin, first := w.As("admin"), servertest.Object{"revision": 1}
 	progress := func() definitions.RehearsalProgress {
 		return servertest.Read[definitions.RehearsalProgress](t,
@@ -76,7 +77,7 @@ func TestAReviewRehearsesAgainWhenOtherPostsAreHeld(t *testing.T) {
 	g := &gated{gate: make(chan struct{})}
 	close(g.gate)
 	w := servertest.New(t, func(o *servertest.Config) { o.Rehearser = g })
-	w.Defines("xw-simple", flow.Template("simple"), false)
+	w.Defines("xw-simple", library.Template("simple"), false)
 	v := servertest.Read[definitions.DefinitionView](t,
 		w.As("admin").Do(http.MethodPost, servertest.SimplePath+"/versions", servertest.Object{"revision": 1}))
 	once := g.played.Load()

@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/procedure"
-	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/library"
 )
 
 // slow plays each path in a second of the test's virtual time.
@@ -81,7 +81,7 @@ func TestAFailedRehearsalIsTriedAgain(t *testing.T) {
 
 func TestChecksAreCachedWithinBounds(t *testing.T) {
 	t.Parallel()
-	cs, d := &checkCache{turn: make(cpuTurn, 1)}, flow.Template("simple")
+	cs, d := &checkCache{turn: make(cpuTurn, 1)}, library.Template("simple")
 	of := func() *checkResult {
 		c, err := cs.check(t.Context(), d)
 		require.NoError(t, err)

@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/yamlfile"
 	"gongzhi/server/definitions"
 	"gongzhi/server/servertest"
 )
@@ -38,9 +39,9 @@ func TestAStreetsFileOfAnEarlierFormatKeepsItsGuessedMeanings(t *testing.T) {
 	for _, v := range []definitions.DefinitionView{created, saved} {
 		require.Equal(t, "XW-01", v.Definition.StreetCode())
 		require.False(t, v.Definition.DeclaresMeanings())
-		file, err := flow.Write(&v.Definition)
+		file, err := yamlfile.Write(&v.Definition)
 		require.NoError(t, err)
-		_, err = flow.Read(file)
+		_, err = yamlfile.Read(file)
 		require.NoError(t, err)
 	}
 }

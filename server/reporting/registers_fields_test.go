@@ -7,6 +7,8 @@ import (
 
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/checker"
+	"gongzhi/internal/procedure/flow/library"
 	"gongzhi/internal/store/storetest"
 	"gongzhi/server/servertest"
 )
@@ -14,7 +16,7 @@ import (
 func TestARegisterShowsDecimalsChoicesAndRows(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
-	d, only := flow.Template("simple"), []string{"review"}
+	d, only := library.Template("simple"), []string{"review"}
 	card := flow.Field{Name: "card", Title: "号码", Type: procedure.FieldID}
 
 	d.Form = []flow.Field{
@@ -38,7 +40,7 @@ func TestARegisterShowsDecimalsChoicesAndRows(t *testing.T) {
 	}
 
 	d.Order = append([]flow.Line{{Name: "row", Enter: &e}}, d.Order...)
-	require.Empty(t, flow.Check(d).Flaws)
+	require.Empty(t, checker.Check(d).Flaws)
 	w.Defines("xw-relief", d, true)
 
 	for range 2 {

@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/library"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/storetest"
 	"gongzhi/server/reporting"
@@ -22,7 +23,7 @@ func TestImportIntoARegister(t *testing.T) {
 		KeyField: "card",
 		State:    "已发放",
 	}, true)
-	p.Hires("filer", "示例-赵", "0101", flow.Template("simple").Starts[0])
+	p.Hires("filer", "示例-赵", "0101", library.Template("simple").Starts[0])
 	filer, imports := p.As("filer"), "/registers/imports"+ofRelief
 	const card = "11010519491231002X"
 	file := "姓名,身份证号,金额（万元）\n王伟," + card + ",0.1\n王伟," + card + ",0.1\n李芳,,0.2\n张敏,,很多\n"

@@ -13,6 +13,8 @@ import (
 	"gongzhi/internal/personal"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/checker"
+	"gongzhi/internal/procedure/flow/library"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/storetest"
 	"gongzhi/server/reporting"
@@ -34,7 +36,7 @@ type payments struct {
 
 func newPayments(t *testing.T, e flow.Entry, private bool) *payments {
 	w := servertest.New(t)
-	d := flow.Template("simple")
+	d := library.Template("simple")
 	d.Form = []flow.Field{
 		{Name: "matter", Title: "申请人", Type: procedure.FieldText},
 		{Name: "card", Title: "身份证号码", Type: procedure.FieldText},
@@ -46,7 +48,7 @@ func newPayments(t *testing.T, e flow.Entry, private bool) *payments {
 	}
 	e.Register, e.Fields = "临时救助", []string{"matter", "card", "sum"}
 	d.Order = append([]flow.Line{{Name: "row", Enter: &e}}, d.Order...)
-	require.Empty(t, flow.Check(d).Flaws)
+	require.Empty(t, checker.Check(d).Flaws)
 
 	w.Defines("xw-relief", d, true)
 	return &payments{World: w, row: d.Row(e)}

@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/library"
 	"gongzhi/server/residents"
 	"gongzhi/server/servertest"
 )
@@ -14,7 +14,7 @@ import (
 func TestTheNoticeSaysWhatCanBeInferred(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
-	w.Defines("xw-subsistence", flow.Template("subsistence"), true)
+	w.Defines("xw-subsistence", library.Template("subsistence"), true)
 	forms := servertest.Read[[]residents.PublicForm](t, w.Client().Do(http.MethodGet, "/public/forms", nil))
 	notice := forms[len(forms)-1].Notice.Text
 	require.Contains(t, notice, "「每月低保金」将予以公开。")

@@ -17,6 +17,7 @@ import (
 
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/library"
 	"gongzhi/internal/record"
 	"gongzhi/server/residents"
 	"gongzhi/server/servertest"
@@ -67,7 +68,7 @@ func TestWhatAResidentCannotFile(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
 	w.TakesReports()
-	w.Defines("xw-simple", flow.Template("simple"), true)
+	w.Defines("xw-simple", library.Template("simple"), true)
 	var b bytes.Buffer
 	require.NoError(t, png.Encode(&b, image.NewGray(image.Rect(0, 0, 1, 1))))
 	huge := bytes.Clone(b.Bytes()) // it says that it is 5,000 by 5,000
@@ -132,7 +133,7 @@ func TestAnApplicantIsToldWhatIsPostedAndKept(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
 	w.TakesReports()
-	d := flow.Template("report")
+	d := library.Template("report")
 	d.Template = ""
 	d.Name = "低保申请"
 	d.Retained = "档案保管期限表"

@@ -10,11 +10,12 @@ import (
 	"gongzhi/internal/personal"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/library"
 )
 
 func TestTextsArePromisedOnlyWhereTheyAreSent(t *testing.T) {
 	t.Parallel()
-	d := flow.Template("report")
+	d := library.Template("report")
 	for _, on := range []bool{true, false} {
 		s := New(Deps{SMS: on})
 		require.Equal(t, on, strings.Contains(fmt.Sprint(s.residentFields(d)), "短信"))

@@ -9,14 +9,14 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/procedure"
-	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/library"
 	"gongzhi/server/residents"
 )
 
 // AskedToSupplement sets up an application that the user "director" has filed for a resident. Its tracking code is
 // derived from LampKey, and its open task t1 asks the resident to supply missing information.
 func (w *World) AskedToSupplement() {
-	d := flow.Template("report")
+	d := library.Template("report")
 	d.Template, d.Reopen = "", nil
 	w.Defines("xw-report", d, true)
 	filed := Read[cases.FilingResult](w.T,

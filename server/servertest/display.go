@@ -6,6 +6,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/library"
 )
 
 // The case and the notice that Displays sets up.
@@ -17,7 +18,7 @@ const (
 // Displays sets up a community's case whose notice takes objections. The street's task to investigate them is open at
 // the same time, so that one case serves all routes.
 func (w *World) Displays() {
-	d := flow.Template("simple")
+	d := library.Template("simple")
 	stage := d.Order[0].Name
 	show := flow.Line{
 		Name: "shown",

@@ -15,7 +15,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/apiclient"
 	"gongzhi/internal/procedure"
-	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/library"
 	"gongzhi/internal/procedure/schedule"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/storetest"
@@ -202,14 +202,14 @@ func (c *Client) Reports(key, kind, form string, pictures ...[]byte) *httptest.R
 const ReportNumber = "XW-BS-2026-001"
 
 // TakesReports publishes the procedure for residents' reports.
-func (w *World) TakesReports() { w.Defines("xw-report", flow.Template("report"), true) }
+func (w *World) TakesReports() { w.Defines("xw-report", library.Template("report"), true) }
 
 // CalledBack sets up a resident's report that the grid escalated and the community solved, and that awaits the
 // callback.
 func (w *World) CalledBack() {
 	w.TakesReports()
 	number := Read[residents.PublicReceipt](w.T, w.Client().Reports(LampKey, "xw-report", LampForm)).Number
-	kind := flow.Template("report").Procedure()
+	kind := library.Template("report").Procedure()
 
 	open := func(id, name string) {
 		stage, _ := kind.Stage(name)

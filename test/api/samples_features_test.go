@@ -19,6 +19,7 @@ import (
 	"gongzhi/internal/polls/votetest"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/library"
 	"gongzhi/internal/purchases/purchasestest"
 	"gongzhi/internal/record"
 	"gongzhi/internal/staff"
@@ -121,8 +122,8 @@ func contractSamples() map[string]sample {
 }
 
 func definitionSamples() map[string]sample {
-	drafted := func(w *servertest.World) { w.Defines("xw-simple", flow.Template("simple"), false) }
-	text := fmt.Sprintf(`"definition":%s}`, flow.Template("simple").Text())
+	drafted := func(w *servertest.World) { w.Defines("xw-simple", library.Template("simple"), false) }
+	text := fmt.Sprintf(`"definition":%s}`, library.Template("simple").Text())
 	return map[string]sample{
 		"definitions":      {path: "/definitions", by: "admin"},
 		"createDefinition": {path: "/definitions", by: "admin", body: `{"template":"simple"}`},
@@ -170,7 +171,7 @@ func definitionSamples() map[string]sample {
 			path:    servertest.SimplePath + "/migration",
 			by:      "admin",
 			body:    `{"version":1,"cases":["XW-SQ-2026-001"],"reason":"新办法"}`,
-			prepare: func(w *servertest.World) { w.Defines("xw-simple", flow.Template("simple"), true) },
+			prepare: func(w *servertest.World) { w.Defines("xw-simple", library.Template("simple"), true) },
 		},
 		"standard": {path: "/standards/xw-simple", by: "clerk", prepare: asksForStandard},
 		"confirmStandard": {
@@ -198,7 +199,7 @@ func definitionSamples() map[string]sample {
 			path:    servertest.SimplePath + "/retirement",
 			by:      "admin",
 			body:    `{"revision":1,"retired":true}`,
-			prepare: func(w *servertest.World) { w.Defines("xw-simple", flow.Template("simple"), true) },
+			prepare: func(w *servertest.World) { w.Defines("xw-simple", library.Template("simple"), true) },
 		},
 	}
 }
@@ -655,7 +656,7 @@ func registerSamples() map[string]sample {
 	of := "?register=" + url.QueryEscape("示例台账")
 
 	writes := func(w *servertest.World) {
-		d := flow.Template("simple")
+		d := library.Template("simple")
 		d.Starts, d.Form[0].Title = []procedure.Role{procedure.StreetOffice}, "事项"
 		d.Order = append([]flow.Line{
 			{Name: "row", Enter: &flow.Entry{Register: "示例台账", Fields: []string{"matter", "reason"}}},

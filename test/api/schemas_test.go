@@ -18,6 +18,7 @@ import (
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/catalog"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/library"
 	"gongzhi/internal/sampleform"
 )
 
@@ -28,8 +29,8 @@ func publishedProcedures(t *testing.T) map[procedure.Kind]procedure.Procedure {
 	for _, p := range catalog.All() {
 		all[p.Kind] = p
 	}
-	for _, name := range flow.Templates() {
-		published, err := flow.Publish(flow.Template(name).Text(), "XW", procedure.Kind("xw-"+name), 1)
+	for _, name := range library.Templates() {
+		published, err := flow.Publish(library.Template(name).Text(), "XW", procedure.Kind("xw-"+name), 1)
 		require.NoError(t, err)
 		all[published.Procedure.Kind] = published.Procedure
 	}

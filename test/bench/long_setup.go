@@ -23,7 +23,8 @@ import (
 	"gongzhi/internal/app/demo"
 	"gongzhi/internal/app/installation/config"
 	"gongzhi/internal/procedure"
-	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/checker"
+	"gongzhi/internal/procedure/flow/yamlfile"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/stores"
 )
@@ -77,11 +78,11 @@ func seedMonthly(
 }
 
 func publishMonthly(ctx context.Context, s *stores.Store, months int) error {
-	d, err := flow.Read(monthlyFile)
+	d, err := yamlfile.Read(monthlyFile)
 	if err != nil {
 		return err
 	}
-	if flaws := flow.Check(d).Flaws; len(flaws) > 0 { // with all its periods
+	if flaws := checker.Check(d).Flaws; len(flaws) > 0 { // with all its periods
 		return fmt.Errorf("the monthly report has flaws: %v", flaws)
 	}
 	d.Line("each_month").Every.Times = months

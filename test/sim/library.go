@@ -15,8 +15,8 @@ func TemplateKind(name string) procedure.Kind {
 	return procedure.Kind(strings.ToLower(DistrictCode) + "-" + name)
 }
 
-// library is what a world has published, and the codes of the residents who have filed a case.
-type library struct {
+// publications is what a world has published, and the codes of the residents who have filed a case.
+type publications struct {
 	Kinds    []procedure.Kind
 	Versions map[procedure.Kind][]*flow.Definition
 	Codes    map[string]string
@@ -25,18 +25,18 @@ type library struct {
 }
 
 // Library returns the definitions that this world has published.
-func (w *World) Library() *library {
+func (w *World) Library() *publications {
 	if w.Memory["library"] == nil {
-		w.Memory["library"] = &library{
+		w.Memory["library"] = &publications{
 			Versions: map[procedure.Kind][]*flow.Definition{},
 			Codes:    map[string]string{},
 			Cards:    map[string]any{},
 		}
 	}
-	return w.Memory["library"].(*library)
+	return w.Memory["library"].(*publications)
 }
 
-func (l *library) Newest(kind procedure.Kind) *flow.Definition {
+func (l *publications) Newest(kind procedure.Kind) *flow.Definition {
 	return l.Versions[kind][len(l.Versions[kind])-1]
 }
 

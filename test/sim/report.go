@@ -11,6 +11,7 @@ import (
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/catalog"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/library"
 )
 
 // Report sums up the results of many seeds.
@@ -64,9 +65,9 @@ func NewReport(models []Model) *Report {
 // district gives them.
 func listProcedures() []procedure.Procedure {
 	all := catalog.All()
-	for _, name := range flow.Templates() {
+	for _, name := range library.Templates() {
 		// this program reads its own templates
-		p, _ := flow.Publish(Encode(flow.Template(name)), DistrictCode, TemplateKind(name), 1)
+		p, _ := flow.Publish(Encode(library.Template(name)), DistrictCode, TemplateKind(name), 1)
 		all = append(all, p.Procedure)
 	}
 	return all

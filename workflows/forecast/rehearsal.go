@@ -14,6 +14,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/checker"
 	"gongzhi/internal/procedure/schedule"
 	"gongzhi/internal/procedure/wording"
 )
@@ -45,7 +46,7 @@ func Rehearse(
 	ctx context.Context, c Case, def *flow.Definition, way flow.Way, now time.Time,
 ) ([]procedure.Event, error) {
 	def = def.Expand()
-	way = flow.ShiftToToday(def, way, calendar.DateOf(now))
+	way = checker.ShiftToToday(def, way, calendar.DateOf(now))
 	c.Plan = withStandIns(def, c.Plan)
 
 	r := &rehearsal{

@@ -15,6 +15,8 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/checker"
+	"gongzhi/internal/procedure/flow/library"
 	wt "gongzhi/workflows/workflowtest"
 )
 
@@ -230,7 +232,7 @@ func TestFlow_ACorrectionIsJudgedAgain(t *testing.T) {
 				test.change(d)
 			}
 
-			proof := flow.Check(d)
+			proof := checker.Check(d)
 			require.Empty(t, proof.Flaws)
 			if test.state == "" {
 				test.state = procedure.Completed
@@ -252,7 +254,7 @@ func TestFlow_ANoticeIsRepeatedWhenItsFactsAreCorrected(t *testing.T) {
 	t.Parallel()
 	d := testDefinition("expenses")
 	d.Order[1] = flow.Line{Name: "posted", Show: &flow.Notice{Title: "报销公告", Text: "{amount}"}}
-	require.Empty(t, flow.Check(d).Flaws)
+	require.Empty(t, checker.Check(d).Flaws)
 	correction := procedure.Command{
 		Action:  procedure.ActAnswer,
 		Actor:   wt.Director("0101"),
@@ -316,7 +318,7 @@ func TestFlow_SilenceIsNoConsentInAVersionInForce(t *testing.T) {
 
 func TestFlow_AFailedChildIsNoDecision(t *testing.T) {
 	t.Parallel()
-	definition := flow.Template("simple")
+	definition := library.Template("simple")
 	definition.Order = slices.Insert(
 		definition.Order,
 		1,
@@ -409,7 +411,7 @@ func TestFlow_AFailedChildIsNoDecision(t *testing.T) {
 
 func TestFlow_AChildEndsWithItsWithdrawnParent(t *testing.T) {
 	t.Parallel()
-	d := flow.Template("simple")
+	d := library.Template("simple")
 	d.Order = slices.Insert(d.Order, 0, flow.Line{
 		Name: "vote",
 		Open: &flow.Open{Kind: "consent", Take: map[string]string{"title": "matter"}},

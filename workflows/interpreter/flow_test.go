@@ -11,6 +11,9 @@ import (
 
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/checker"
+	"gongzhi/internal/procedure/flow/library"
+	"gongzhi/internal/procedure/flow/yamlfile"
 	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/interpreter"
 	wt "gongzhi/workflows/workflowtest"
@@ -25,7 +28,7 @@ func testDefinition(name string) *flow.Definition {
 	if err != nil {
 		panic(err)
 	}
-	d, err := flow.Read(file)
+	d, err := yamlfile.Read(file)
 	if err != nil {
 		panic(err)
 	}
@@ -63,7 +66,7 @@ func unitsValue(name string, codes ...string) flow.Value {
 }
 
 func reportFiling(topic, class string) procedure.Filing {
-	return reportFilingOf(flow.Template("report"), topic, class)
+	return reportFilingOf(library.Template("report"), topic, class)
 }
 
 func reportFilingOf(d *flow.Definition, topic, class string) procedure.Filing {
@@ -84,7 +87,7 @@ var hotline, gridWorker = wt.Person("叶运", "XW-CY", procedure.Hotline), wt.Pe
 // earlyDeathScript ends an application by a change before the execution, while its first stage is open.
 func earlyDeathScript() wt.Script {
 	form := flow.Values{{Name: "applicant", Is: "丁一"}, unitsValue("community", "0101")}
-	filing := flowFiling(flow.Template("relief"), wt.Director("0101"), form)
+	filing := flowFiling(library.Template("relief"), wt.Director("0101"), form)
 	return wt.Script{
 		Name:   "flow-early-death",
 		Start:  wt.Monday,
@@ -245,7 +248,7 @@ func flowScripts() []wt.Script {
 
 func TestFlow_EveryVerbIsProven(t *testing.T) {
 	t.Parallel()
-	require.Empty(t, flow.Check(everyVerb()).Flaws)
+	require.Empty(t, checker.Check(everyVerb()).Flaws)
 }
 
 // Neither the definition nor what the order does not name comes into the record.
@@ -272,7 +275,7 @@ func TestFlow_ALaterFormatWaits(t *testing.T) {
 // A row says 实施中 no longer than its case lives, however that ends.
 func TestFlow_ARowIsSettledWhenItsCaseEnds(t *testing.T) {
 	t.Parallel()
-	d := flow.Template("simple")
+	d := library.Template("simple")
 	row := func(name, state, otherwise string) flow.Line {
 		return flow.Line{
 			Name:  name,
@@ -286,7 +289,7 @@ func TestFlow_ARowIsSettledWhenItsCaseEnds(t *testing.T) {
 	d.Form = append(d.Form, flow.Field{Name: "second", Title: "另一个项目", Type: procedure.FieldText})
 	other.Enter.Fields = []string{"second"}
 	d.Order = slices.Insert(d.Order, 1, other)
-	require.Empty(t, flow.Check(d).Flaws)
+	require.Empty(t, checker.Check(d).Flaws)
 
 	const moment = "2026-09-08 10:00"
 	for state, end := range map[procedure.CaseState]struct {

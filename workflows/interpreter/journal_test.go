@@ -13,6 +13,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/library"
 	"gongzhi/internal/record"
 	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/gate"
@@ -47,7 +48,7 @@ func monthly(months int) *flow.Definition {
 		}
 	}
 
-	d := flow.Template("simple")
+	d := library.Template("simple")
 	d.Form = []flow.Field{{Name: "places", Title: "社区", Type: procedure.FieldUnits}}
 	every := &flow.Every{
 		Period: flow.Period{N: 1, Unit: calendar.Month},

@@ -12,6 +12,8 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/checker"
+	"gongzhi/internal/procedure/flow/library"
 	"gongzhi/internal/slicex"
 	wt "gongzhi/workflows/workflowtest"
 )
@@ -29,8 +31,8 @@ func TestTheDayOfEntryChangesNoDeadline(t *testing.T) {
 	}
 
 	paying := 0
-	for _, name := range flow.Templates() {
-		d := flow.Template(name).Expand()
+	for _, name := range library.Templates() {
+		d := library.Template(name).Expand()
 		stages := payingStages(t, d, name)
 		if len(stages) == 0 {
 			continue
@@ -39,7 +41,7 @@ func TestTheDayOfEntryChangesNoDeadline(t *testing.T) {
 		paying++
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			ways := flow.Check(d).Ways
+			ways := checker.Check(d).Ways
 			var played []string
 			for _, stage := range stages {
 				key := string(procedure.Interpreter) + "/" + stage
@@ -62,7 +64,7 @@ func TestTheDayOfEntryChangesNoDeadline(t *testing.T) {
 func lateAcceptanceScript() wt.Script {
 	d := testDefinition("permit")
 	intake := *d.Stage("local")
-	intake.Title, intake.Answers = "受理", flow.Template("subsistence").Stage("intake").Answers
+	intake.Title, intake.Answers = "受理", library.Template("subsistence").Stage("intake").Answers
 	d.Clocks = []flow.Clock{{Name: "total", Title: "办理时限", Within: intake.Within, Basis: intake.Basis}}
 	d.Order = slices.Insert(d.Order, 0, flow.Line{Name: "intake", Ask: &intake})
 

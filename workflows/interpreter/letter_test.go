@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/checker"
 	wt "gongzhi/workflows/workflowtest"
 )
 
@@ -31,7 +32,7 @@ func voidedGrantScript() wt.Script {
 func TestFlow_ALaterRefusalVoidsTheLetterOfGrant(t *testing.T) {
 	t.Parallel()
 	d := testDefinition("permit").Expand()
-	proof := flow.Check(d)
+	proof := checker.Check(d)
 	require.Empty(t, proof.Flaws)
 	voided := 0
 	for _, way := range proof.Ways {
@@ -68,7 +69,7 @@ func TestFlow_ARefusalDuringTheExecutionVoidsNothing(t *testing.T) {
 	for name, at := range map[string]int{"granted during the execution": 1, "granted before it": 2} {
 		d := testDefinition("permit")
 		d.Order = slices.Insert(d.Order, at, flow.Line{Name: "running", Phase: "施工"})
-		proof := flow.Check(d)
+		proof := checker.Check(d)
 		require.Empty(t, proof.Flaws, name)
 		for _, way := range proof.Ways {
 			for _, e := range rehearse(t, d.Expand(), way) {

@@ -13,6 +13,8 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/checker"
+	"gongzhi/internal/procedure/flow/library"
 	"gongzhi/internal/record"
 	"gongzhi/workflows/forecast"
 	"gongzhi/workflows/interpreter"
@@ -74,11 +76,11 @@ func planned(d *flow.Definition, way flow.Way) map[string][]procedure.Answer {
 // are for a lawyer.
 func TestLibrary(t *testing.T) {
 	t.Parallel()
-	for _, name := range flow.Templates() {
+	for _, name := range library.Templates() {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			d := flow.Template(name).Expand()
-			proof := flow.Check(d)
+			d := library.Template(name).Expand()
+			proof := checker.Check(d)
 			require.Empty(t, proof.Flaws)
 			t.Logf("%d states, %d ways", proof.States, len(proof.Ways))
 
@@ -132,8 +134,8 @@ func TestSilent_TemplatesGoOnWithoutOneUnit(t *testing.T) {
 	} {
 		t.Run(c.template+"/"+c.silent, func(t *testing.T) {
 			t.Parallel()
-			d := flow.Template(c.template)
-			ways := flow.Check(d).Ways
+			d := library.Template(c.template)
+			ways := checker.Check(d).Ways
 			i := slices.IndexFunc(ways, func(w flow.Way) bool {
 				return planned(d, w)[c.silent] != nil && planned(d, w)[c.next] != nil
 			})

@@ -5,6 +5,7 @@ import (
 
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/migration"
 	"gongzhi/internal/slicex"
 )
 
@@ -53,10 +54,10 @@ func (c flowCase) migrateTo(cmd procedure.Command) error {
 	}
 
 	next = *next.Expand()
-	var m flow.Migration
+	var m migration.Migration
 	plan := func() any {
 		at, _ := c.position()
-		return flow.Migrate(c.flow, &next, at, form)
+		return migration.Migrate(c.flow, &next, at, form)
 	}
 	if err := c.ComputeOnce(plan, &m); err != nil {
 		return err

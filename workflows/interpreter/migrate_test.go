@@ -15,6 +15,9 @@ import (
 
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/checker"
+	"gongzhi/internal/procedure/flow/migration"
+	"gongzhi/internal/procedure/flow/yamlfile"
 	"gongzhi/test/need"
 	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/interpreter"
@@ -32,7 +35,7 @@ func copyOf(d *flow.Definition) *flow.Definition {
 }
 
 func proven(d *flow.Definition) bool {
-	return !slices.ContainsFunc(flow.Check(d).Flaws, func(f flow.Flaw) bool { return f.Code != "order.unreachable" })
+	return !slices.ContainsFunc(checker.Check(d).Flaws, func(f flow.Flaw) bool { return f.Code != "order.unreachable" })
 }
 
 // listsOf returns a list and all lists within it.
@@ -193,7 +196,7 @@ func dueDays(c *wt.Harness) map[*wt.LedgerTask]string {
 }
 
 // migrate makes a dry run, moves the case, and checks a moment later that the dry run was right.
-func migrate(harness *wt.Harness, old, next *flow.Definition, form flow.Values) flow.Migration {
+func migrate(harness *wt.Harness, old, next *flow.Definition, form flow.Values) migration.Migration {
 	var at flow.Position
 	answer, err := harness.QueryWorkflow(flow.PositionQuery)
 	harness.Must(err)
@@ -202,7 +205,7 @@ func migrate(harness *wt.Harness, old, next *flow.Definition, form flow.Values) 
 	fit := flow.Refit{Facts: next.Facts(form, procedure.Holder{Unit: "XW-01", UnitName: wt.UnitNames["XW-01"]})}
 	raw, err := json.Marshal(fit)
 	harness.Must(err)
-	m := flow.Migrate(old, next, at, fit)
+	m := migration.Migrate(old, next, at, fit)
 	head := harness.Head()
 	before := dueDays(harness)
 
@@ -292,8 +295,8 @@ func withoutRaces(d *flow.Definition) {
 }
 
 func versionsText(old, next *flow.Definition) string {
-	from, _ := flow.Write(old)
-	to, _ := flow.Write(next)
+	from, _ := yamlfile.Write(old)
+	to, _ := yamlfile.Write(next)
 	return fmt.Sprintf("%s\n---\n%s", from, to)
 }
 
@@ -316,7 +319,7 @@ func TestProperty_RunningCasesMove(t *testing.T) {
 
 // moveAmongCooperating checks that a moved case gets every approval that a new one gets, none more often,
 // and the same end.
-func moveAmongCooperating(t *rapid.T, moment int) (m flow.Migration) {
+func moveAmongCooperating(t *rapid.T, moment int) (m migration.Migration) {
 	old, next, form, _ := anyVersions(t, withoutRaces)
 	t.Log(versionsText(old, next))
 	var stagesBefore, holdersBefore map[string]int
@@ -361,7 +364,7 @@ func moveAmongCooperating(t *rapid.T, moment int) (m flow.Migration) {
 
 // moveAmongRandomOfficials checks that the dry run is right and the record stays in order, whatever happens before
 // and after the move.
-func moveAmongRandomOfficials(t *rapid.T, moment int) (m flow.Migration) {
+func moveAmongRandomOfficials(t *rapid.T, moment int) (m migration.Migration) {
 	old, next, form, stages := anyVersions(t, func(*flow.Definition) {})
 	t.Log(versionsText(old, next))
 	moves := rapid.SliceOfN(rapid.Custom(func(t *rapid.T) wt.Move { return wt.DrawMove(t, stages) }), 6, 12).

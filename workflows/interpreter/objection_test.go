@@ -9,6 +9,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/checker"
 )
 
 // takeObjections lets some displays of a random list lead to one of its stages.
@@ -68,7 +69,7 @@ func displayWithObjections() *flow.Definition {
 func TestFlow_ObjectionsAreRehearsed(t *testing.T) {
 	t.Parallel()
 	d := displayWithObjections()
-	proof := flow.Check(d)
+	proof := checker.Check(d)
 	require.Empty(t, proof.Flaws)
 	require.Len(t, proof.Ways, 3)
 	for i, way := range proof.Ways {
@@ -91,7 +92,7 @@ func TestFlow_ObjectionsNeedAStageThatReplies(t *testing.T) {
 	} {
 		d := displayWithObjections()
 		change(d)
-		require.True(t, slices.ContainsFunc(flow.Check(d).Flaws, func(f flow.Flaw) bool {
+		require.True(t, slices.ContainsFunc(checker.Check(d).Flaws, func(f flow.Flaw) bool {
 			return f.Code == "objections"
 		}), name)
 	}

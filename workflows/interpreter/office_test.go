@@ -2,14 +2,14 @@ package interpreter_test
 
 import (
 	"gongzhi/internal/procedure"
-	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/library"
 	wt "gongzhi/workflows/workflowtest"
 )
 
 // officeScript has a task of an office that loses its last member, and then gets a new one.
 func officeScript() wt.Script {
 	office := wt.Holder(procedure.OfficeRole(procedure.Street, "民政科"), "XW-01")
-	d := flow.Template("simple")
+	d := library.Template("simple")
 	d.Stage("review").Who.Role = office.Role
 
 	moves := func(moment string, from, to procedure.Holder) wt.Scene {

@@ -12,6 +12,8 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/checker"
+	"gongzhi/internal/procedure/flow/yamlfile"
 	"gongzhi/rules"
 	"gongzhi/test/need"
 	"gongzhi/workflows/interpreter"
@@ -253,10 +255,10 @@ func TestProperty_ProvenWaysHappen(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		for range 2 { // half of them have a flaw
 			d, _ := anyDefinition(t)
-			for _, way := range flow.Check(d).Ways {
+			for _, way := range checker.Check(d).Ways {
 				events := rehearse(t, d, way)
 				if !way.Raced {
-					file, _ := flow.Write(d)
+					file, _ := yamlfile.Write(d)
 					require.Equal(t, planned(d, way), said(events), "%s", file)
 					require.Equal(t, d.Line(way.End).End.Text,
 						wt.Payload[procedure.Closed](events[len(events)-1]).Outcome.Result, "%s", file)
@@ -278,7 +280,7 @@ func TestProperty_NothingUnprovenHappens(t *testing.T) {
 
 	rapid.Check(t, func(t *rapid.T) {
 		d, stages := anyDefinition(t)
-		flaws := flow.Check(d).Flaws
+		flaws := checker.Check(d).Flaws
 		if slices.ContainsFunc(flaws, func(f flow.Flaw) bool { return f.Code != "order.unreachable" }) {
 			return
 		}

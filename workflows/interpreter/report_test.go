@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/library"
 	wt "gongzhi/workflows/workflowtest"
 )
 
@@ -31,7 +32,7 @@ func revises(moment, stage string, by procedure.Actor, class, community string) 
 		Action:  procedure.ActAnswer,
 		Actor:   by,
 		Answer:  "revise",
-		Amended: &procedure.Amended{Title: "另一类", Facts: flowFacts(flow.Template("report"), "0101", form)},
+		Amended: &procedure.Amended{Title: "另一类", Facts: flowFacts(library.Template("report"), "0101", form)},
 	})
 }
 
@@ -62,7 +63,7 @@ func TestReport_AnEmergencyRisesPastEverySilentLevel(t *testing.T) {
 
 func TestReport_TheGridAndTheCommunityHaveTheirWorkingDaysWithinThePromise(t *testing.T) {
 	t.Parallel()
-	for _, d := range []*flow.Definition{flow.Template("report"), flow.StreetTemplate("report")} {
+	for _, d := range []*flow.Definition{library.Template("report"), library.StreetTemplate("report")} {
 		script := reportScript("一般", procedure.Terminated, wt.Does("2026-11-25 10:00", "", procedure.Command{
 			Action: procedure.ActTerminate,
 			Actor:  wt.Person("白运", "XW", procedure.Operator),

@@ -9,6 +9,8 @@ import (
 
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/checker"
+	"gongzhi/internal/procedure/flow/library"
 	"gongzhi/rules"
 	wt "gongzhi/workflows/workflowtest"
 )
@@ -17,7 +19,7 @@ var bureaus = []string{"XW-MZJ", "XW-CZJ", "XW-SFJ", "XW-JW"}
 
 // voted is 一般申请, decided by the members of four named bureaus.
 func voted(q procedure.Quorum) *flow.Definition {
-	d := flow.Template("simple")
+	d := library.Template("simple")
 	s := d.Stage("review")
 	s.Who = flow.Who{Role: procedure.AdmissionMember, At: "district"}
 	s.Sign = procedure.ByQuorum
@@ -47,7 +49,7 @@ func playWho(
 	t *testing.T, d *flow.Definition, state procedure.CaseState, until string, scenes ...wt.Scene,
 ) *wt.Harness {
 	t.Helper()
-	require.Empty(t, flow.Check(d).Flaws)
+	require.Empty(t, checker.Check(d).Flaws)
 	scenes = slices.Clone(scenes)
 	for i := range scenes {
 		scenes[i].At = wt.At(wt.Monday).Add(time.Duration(i+1) * time.Minute).Format("2006-01-02 15:04")
@@ -188,7 +190,7 @@ func TestFlow_CosigningThatIsCutShortHasNoResult(t *testing.T) {
 			d.Stage("review").Quorum = nil
 		}
 
-		other := flow.Line{Name: "other", Ask: flow.Template("simple").Stage("review")}
+		other := flow.Line{Name: "other", Ask: library.Template("simple").Stage("review")}
 		d.Order[0] = flow.Line{
 			Name: "lanes",
 			Side: []flow.Lane{{Do: []flow.Line{d.Order[0]}}, {Do: []flow.Line{other}}},
@@ -218,7 +220,7 @@ func TestFlow_CosigningThatIsCutShortHasNoResult(t *testing.T) {
 
 func TestFlow_ChosenPeopleAct(t *testing.T) {
 	t.Parallel()
-	d := flow.Template("simple")
+	d := library.Template("simple")
 	mentors := *d.Stage("review")
 	mentors.Title = "联系人意见"
 	mentors.Who = flow.Who{At: "mentors"}
@@ -269,7 +271,7 @@ func TestFlow_ChosenPeopleAct(t *testing.T) {
 	copies := wt.All[procedure.Copied](c, procedure.CaseCopied)
 	require.Equal(t, []string{"甲", "乙"}, []string{copies[0].To.User, copies[1].To.User})
 
-	for _, way := range flow.Check(d).Ways {
+	for _, way := range checker.Check(d).Ways {
 		require.Equal(t, planned(d, way), said(rehearse(t, d, way)))
 	}
 }

@@ -14,6 +14,8 @@ import (
 	"gongzhi/internal/apiclient"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/checker"
+	"gongzhi/internal/procedure/flow/library"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 )
@@ -150,7 +152,7 @@ func Library(ctx context.Context, base string, out io.Writer) error {
 	return errors.Join(p.mismatches...)
 }
 
-// walk plays a sample along the first path that flow.Check finds.
+// walk plays a sample along the first path that checker.Check finds.
 type walk struct {
 	*player
 	sample
@@ -163,13 +165,13 @@ type walk struct {
 }
 
 func (p *player) newWalk(s sample) *walk {
-	def := flow.Template(s.template).Expand()
+	def := library.Template(s.template).Expand()
 	return &walk{
 		player:       p,
 		sample:       s,
 		community:    "0101",
 		def:          def,
-		way:          flow.Check(def).Ways[0],
+		way:          checker.Check(def).Ways[0],
 		form:         map[string]any{},
 		stepsByRound: map[string]flow.Step{},
 	}
@@ -241,7 +243,7 @@ func (w *walk) fileCase() error {
 		return err
 	}
 	w.filed = calendar.DateOf(now)
-	w.way = flow.ShiftToToday(w.def, w.way, w.filed)
+	w.way = checker.ShiftToToday(w.def, w.way, w.filed)
 	if err := w.fillForm(w.way.Form, "", w.by); err != nil {
 		return err
 	}

@@ -11,7 +11,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
-	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/library"
 	"gongzhi/internal/record"
 	"gongzhi/rules"
 )
@@ -223,8 +223,8 @@ func isConflict(err error) bool {
 // seedLibrary publishes the built-in templates in the district, except "simple", "leave" and those whose
 // NeedsBinding is true.
 func seedLibrary(ctx context.Context, s Seeder) error {
-	for _, name := range flow.Templates() {
-		if name == "simple" || name == "leave" || flow.Template(name).NeedsBinding() {
+	for _, name := range library.Templates() {
+		if name == "simple" || name == "leave" || library.Template(name).NeedsBinding() {
 			continue
 		}
 		err := s.SaveDefinition(ctx,
@@ -233,7 +233,7 @@ func seedLibrary(ctx context.Context, s Seeder) error {
 				By:        "示例-水管",
 				Confirmed: "示例-白运",
 				At:        nineOClockOn(2026, time.January, 8),
-				Text:      flow.Template(name).Text(),
+				Text:      library.Template(name).Text(),
 			},
 			record.AuditEntry{},
 		)

@@ -8,11 +8,12 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/library"
 )
 
 func TestATableIsPrintedWithItsTotals(t *testing.T) {
 	t.Parallel()
-	d := flow.Template("simple")
+	d := library.Template("simple")
 	d.Form = []flow.Field{{
 		Name:  "homes",
 		Title: "住户",

@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/catalog"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/library"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 )
@@ -102,8 +103,8 @@ func rolesThatConfirm(t *testing.T, a assessment, by procedure.Actor, slips ...s
 func TestWhoConfirmsAnAmountDoesSoWhateverIsCorrectedWithIt(t *testing.T) {
 	t.Parallel()
 	all := catalog.All()
-	for _, name := range flow.Templates() {
-		published, err := flow.Publish(flow.Template(name).Text(), "district", procedure.Kind(name), 1)
+	for _, name := range library.Templates() {
+		published, err := flow.Publish(library.Template(name).Text(), "district", procedure.Kind(name), 1)
 		require.NoError(t, err)
 		all = append(all, published.Procedure)
 	}

@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/catalog"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/library"
 	"gongzhi/internal/slicex"
 )
 
@@ -48,7 +49,7 @@ func TestFindCaseAmount(t *testing.T) {
 	} {
 		p, isBuiltIn := catalog.Find(procedure.Kind(c.kind))
 		if !isBuiltIn {
-			p = publish(t, flow.Template(c.kind))
+			p = publish(t, library.Template(c.kind))
 		}
 
 		amount := money.FindCaseAmount(p, procedure.Running, nil, json.RawMessage(c.form))
@@ -65,7 +66,7 @@ func TestFindCaseAmount(t *testing.T) {
 
 func TestALimitStandsOnlyUntilAPaymentIsKnown(t *testing.T) {
 	t.Parallel()
-	p := publish(t, flow.Template("relief"))
+	p := publish(t, library.Template("relief"))
 	for _, stage := range p.Stages {
 		if stage.Pays != nil {
 			stage.Pays.Limit = "asked"
@@ -98,7 +99,7 @@ func TestALimitStandsOnlyUntilAPaymentIsKnown(t *testing.T) {
 
 func TestAlternativeAmountsAreNotAdded(t *testing.T) {
 	t.Parallel()
-	p := publish(t, flow.Template("relief"))
+	p := publish(t, library.Template("relief"))
 	paying := slicex.FilterMap(p.Stages, func(s procedure.Stage) (string, bool) { return s.Name, s.Pays != nil })
 	require.Len(t, paying, 2)
 	both := json.RawMessage(`{"advanced":200,"remainder":600}`)
@@ -112,7 +113,7 @@ func TestAlternativeAmountsAreNotAdded(t *testing.T) {
 func TestAPrivateAmountIsNotListed(t *testing.T) {
 	t.Parallel()
 	for _, private := range []string{"total", "receipts"} {
-		d := flow.Template("claim")
+		d := library.Template("claim")
 		d.Field(private).Only = []string{"pay"}
 		amount := money.FindCaseAmount(publish(t, d), procedure.Running, nil, json.RawMessage(`{"total":120}`))
 		require.Nil(t, amount, private)

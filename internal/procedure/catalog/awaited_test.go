@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/library"
 )
 
 // stageFaults returns the declarations from which package awaited would derive no owner, a wrong superior or a wrong
@@ -32,8 +33,8 @@ func stageFaults(p procedure.Procedure) (faults []string) {
 func TestConformance_StagesDeclareAValidOwnerSuperiorAndDay(t *testing.T) {
 	t.Parallel()
 	all := All()
-	for _, name := range flow.Templates() {
-		published, err := flow.Publish(flow.Template(name).Text(), "XW", procedure.Kind(name), 1)
+	for _, name := range library.Templates() {
+		published, err := flow.Publish(library.Template(name).Text(), "XW", procedure.Kind(name), 1)
 		require.NoError(t, err)
 		all = append(all, published.Procedure)
 	}

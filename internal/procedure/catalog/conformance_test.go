@@ -12,6 +12,7 @@ import (
 
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/library"
 	"gongzhi/internal/procedure/hook"
 )
 
@@ -20,8 +21,8 @@ func TestConformance_EveryProcedureKeepsTheRulesOfCaseData(t *testing.T) {
 	all := All()
 	intakes := Intakes(nil)
 	used := map[exception]bool{}
-	for _, name := range flow.Templates() {
-		published, err := flow.Publish(flow.Template(name).Text(), "XW", procedure.Kind(name), 1)
+	for _, name := range library.Templates() {
+		published, err := flow.Publish(library.Template(name).Text(), "XW", procedure.Kind(name), 1)
 		require.NoError(t, err)
 		all = append(all, published.Procedure)
 	}

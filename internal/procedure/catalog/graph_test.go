@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/catalog"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/library"
 )
 
 // withTemplates returns the built-in procedures in all their versions, and those of the library.
@@ -18,8 +19,8 @@ func withTemplates(t *testing.T) []procedure.Procedure {
 	for _, today := range catalog.All() {
 		all = append(all, earlierVersions(today)...)
 	}
-	for _, name := range flow.Templates() {
-		published, err := flow.Publish(flow.Template(name).Text(), "XW", procedure.Kind(name), 1)
+	for _, name := range library.Templates() {
+		published, err := flow.Publish(library.Template(name).Text(), "XW", procedure.Kind(name), 1)
 		require.NoError(t, err)
 		all = append(all, published.Procedure)
 	}

@@ -11,6 +11,7 @@ import (
 
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/library"
 )
 
 // unsetFields returns the fields of a struct type that none of its values sets.
@@ -31,7 +32,7 @@ func TestEveryFunctionServesSomeProcedure(t *testing.T) {
 	t.Parallel()
 	intakes := Intakes(nil)
 	require.Equal(t, []string{"Concerned", "Tiers"}, unsetFields(intakes), "only definitions have them")
-	published, err := flow.Publish(flow.Template(flow.Templates()[0]).Text(), "XW", "defined", 1)
+	published, err := flow.Publish(library.Template(library.Templates()[0]).Text(), "XW", "defined", 1)
 	require.NoError(t, err)
 	intakes["defined"] = published.Intake(nil)
 	assert.Empty(t, unsetFields(intakes))

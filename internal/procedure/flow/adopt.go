@@ -22,7 +22,7 @@ func (d *Definition) ReportsOf(fields []string) (reported []string) {
 	for _, l := range d.Lines() {
 		for _, name := range fields {
 			if l.Ask != nil && l.Ask.Adopts[name] != "" {
-				reported = appendMissing(reported, l.Ask.Adopts[name])
+				reported = slicex.AppendMissing(reported, l.Ask.Adopts[name])
 			}
 		}
 	}

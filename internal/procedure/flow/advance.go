@@ -16,7 +16,7 @@ import (
 // Visit is a line on the path of a Walk, with the inputs it was evaluated with.
 type Visit struct {
 	At     int
-	Inputs Values // the values that the line depends on and that can change: see changeableInputs
+	Inputs Values // the values that the line depends on and that can change: see ChangeableInputs
 }
 
 // Change describes the form after a line has been carried out.

@@ -3,6 +3,8 @@ package flow
 import (
 	"regexp"
 	"slices"
+
+	"gongzhi/internal/procedure/flow/internal/phrase"
 )
 
 // The checker warns of a step that tells of a decision which the case has not reached. A letter declares what it tells.
@@ -39,7 +41,7 @@ func ReadDecision(texts ...string) Meaning {
 			}
 		}
 		if found = slices.Compact(found); len(found) > 0 {
-			return Meaning(textIf(len(found) == 1, string(found[0])))
+			return Meaning(phrase.If(len(found) == 1, string(found[0])))
 		}
 	}
 	return ""

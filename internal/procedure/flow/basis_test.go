@@ -1,4 +1,4 @@
-package flow
+package flow_test
 
 import (
 	"testing"
@@ -7,24 +7,28 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/checker"
+	"gongzhi/internal/procedure/flow/flowtest"
+	"gongzhi/internal/procedure/flow/library"
 	"gongzhi/rules"
 )
 
 func TestABasisIsOptionalUnlessTheLawFixesThePeriod(t *testing.T) {
 	t.Parallel()
-	week := Period{N: 7, Unit: calendar.Day}
-	d := Template("simple")
+	week := flow.Period{N: 7, Unit: calendar.Day}
+	d := library.Template("simple")
 	d.Stage("review").Basis = procedure.Basis{}
-	Insert(d, "done", Line{Name: "shown", Show: &Notice{Title: "公示", Text: "正文", For: new(week)}})
-	Insert(d, "done", Line{
+	flowtest.Insert(d, "done", flow.Line{Name: "shown", Show: &flow.Notice{Title: "公示", Text: "正文", For: new(week)}})
+	flowtest.Insert(d, "done", flow.Line{
 		Name: "pause",
-		Wait: &Wait{Title: "等候", For: new(week), Basis: procedure.Basis{Text: " ", Tag: rules.TextRead}},
+		Wait: &flow.Wait{Title: "等候", For: new(week), Basis: procedure.Basis{Text: " ", Tag: rules.TextRead}},
 	})
-	require.Empty(t, Check(d).Flaws)
-	require.Equal(t, Own, d.Expand().Stage("review").Basis)
-	require.Equal(t, Own, d.Expand().Line("pause").Wait.Basis)
+	require.Empty(t, checker.Check(d).Flaws)
+	require.Equal(t, flowtest.Own, d.Expand().Stage("review").Basis)
+	require.Equal(t, flowtest.Own, d.Expand().Line("pause").Wait.Basis)
 	require.Zero(t, d.Stage("review").Basis, "the draft stays as it was written")
 
 	d.Line("shown").Show.For.Fixed = true
-	require.Contains(t, Codes(Check(d).Flaws), "text.missing shown")
+	require.Contains(t, flowtest.Codes(checker.Check(d).Flaws), "text.missing shown")
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow/internal/phrase"
 	"gongzhi/internal/slicex"
 	"gongzhi/rules"
 )
@@ -82,8 +83,8 @@ func (d *Definition) CallFailedStage(line string) procedure.Stage {
 }
 
 func (d *Definition) describeCall(c Call) string {
-	sent := "办件编号" + textIf(len(c.Fields) > 0, "和"+joinWords(c.Fields, d.FieldDisplayName)) +
-		textIf(len(c.Private) > 0, "，连同保密的"+joinWords(c.Private, d.FieldDisplayName))
+	sent := "办件编号" + phrase.If(len(c.Fields) > 0, "和"+phrase.Join(c.Fields, d.FieldDisplayName)) +
+		phrase.If(len(c.Private) > 0, "，连同保密的"+phrase.Join(c.Private, d.FieldDisplayName))
 	return c.Title + "：将" + sent + "发送至「" + cmp.Or(c.Connection, "？") + "」"
 }
 

@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow/internal/phrase"
 	"gongzhi/internal/slicex"
 )
 
@@ -87,7 +88,7 @@ func (r *FormReader) checkHead(f Field, table Value) {
 	}
 	if !slices.ContainsFunc(table.Rows, isHead) {
 		r.addError(CodeUnlisted, f, "%s须与「%s」中的一名成员一致。原户主去世或迁出的，请填写新户主",
-			joinWords(fields, r.Definition.DisplayName), f.Title)
+			phrase.Join(fields, r.Definition.DisplayName), f.Title)
 	}
 }
 
@@ -101,7 +102,7 @@ func (d *Definition) IsInChange(line string) bool {
 // IsInRepetition reports whether a line stands within a line `every`.
 func (d *Definition) IsInRepetition(line string) bool {
 	return slices.ContainsFunc(d.EnclosingLists(line), func(outer EnclosingList) bool {
-		return outer.line.Every != nil
+		return outer.Line.Every != nil
 	})
 }
 
@@ -210,9 +211,9 @@ func (d *Definition) listOpenNames() []string {
 
 func (d *Definition) describeUpdates(s *Stage) string {
 	describe := func(name string) string {
-		return d.FieldDisplayName(name) + textIf(s.Adopts[name] != "", "（采用"+d.FieldDisplayName(s.Adopts[name])+"）")
+		return d.FieldDisplayName(name) + phrase.If(s.Adopts[name] != "", "（采用"+d.FieldDisplayName(s.Adopts[name])+"）")
 	}
-	return textIf(len(s.Updates) > 0, "，更新"+joinWords(s.Updates, describe))
+	return phrase.If(len(s.Updates) > 0, "，更新"+phrase.Join(s.Updates, describe))
 }
 
 // FindUpdatedAmount returns a money field that a stage can change by what is typed there, in a definition that asks
@@ -222,7 +223,7 @@ func (d *Definition) FindUpdatedAmount(s *Stage) *Field {
 		return nil
 	}
 	isTyped := func(name string) bool { return slices.Contains(s.Updates, name) && d.Field(name).Computed == nil }
-	return findFirst(d.Form, func(f Field) bool {
+	return slicex.Locate(d.Form, func(f Field) bool {
 		return f.Type == procedure.FieldMoney && slices.ContainsFunc(d.WithSources([]string{f.Name}), isTyped)
 	})
 }

@@ -1,4 +1,4 @@
-package flow
+package flow_test
 
 import (
 	"testing"
@@ -6,13 +6,15 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/library"
 )
 
 // TestCleanupFromTheRecord: the rows on record lead to the same cleanup as the entries that wrote them.
 func TestCleanupFromTheRecord(t *testing.T) {
 	t.Parallel()
-	d := Template("matching")
-	entry := map[string]Entry{}
+	d := library.Template("matching")
+	entry := map[string]flow.Entry{}
 	for _, l := range d.Lines() {
 		if l.Enter != nil {
 			entry[l.Name] = *l.Enter
@@ -25,7 +27,7 @@ func TestCleanupFromTheRecord(t *testing.T) {
 		"under way":           {[]string{"need_open", "need_taken", "listed"}, []string{"需求清单 待对接", "项目清单 已中止"}},
 		"written again":       {[]string{"need_taken", "listed", "need_open"}, []string{"项目清单 已中止"}},
 	} {
-		var entered []Entry
+		var entered []flow.Entry
 		var rows []procedure.Registered
 		for _, line := range c.lines {
 			entered, rows = append(entered, entry[line]), append(rows, d.Row(entry[line]))

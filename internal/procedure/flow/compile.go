@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow/internal/phrase"
 	"gongzhi/internal/slicex"
 )
 
@@ -32,7 +33,7 @@ func (d *Definition) Procedure() procedure.Procedure {
 	}
 	d.compileList(&p, nil, d.Order)
 	p.Beginnings = d.describeRepetitions()
-	p.SealedWhy = textIf(d.RecordsPayment(), "款项已发放，无法撤回，请联系办理单位。")
+	p.SealedWhy = phrase.If(d.RecordsPayment(), "款项已发放，无法撤回，请联系办理单位。")
 	p.ExecutionName = d.executionName()
 	p.Tables = d.compileTables()
 	d.compileMoney(&p)
@@ -51,7 +52,7 @@ func (d *Definition) executionName() string {
 		return ""
 	}
 	text := phases[0].Phase
-	return textIf(len([]rune(text)) <= longestLabel && len(VariablesIn(text)) == 0, text)
+	return phrase.If(len([]rune(text)) <= longestLabel && len(VariablesIn(text)) == 0, text)
 }
 
 // compileList adds to p the stages in a list of steps (lines) and in its nested lists, with their periods. around has
@@ -214,7 +215,7 @@ func (d *Definition) compileOption(
 	case a.Then == Back:
 		option.After = "返回提出申请的环节继续办理"
 	case index < 0:
-		to = findFirst(around, func(l Line) bool { return l.Name == a.Then })
+		to = slicex.Locate(around, func(l Line) bool { return l.Name == a.Then })
 	case index < len(list):
 		to = &list[index]
 	}
@@ -306,7 +307,10 @@ func (d *Definition) FindNaming(as string) *Naming {
 		if l.Ask == nil {
 			continue
 		}
-		if a := findFirst(l.Ask.Answers, func(a Answer) bool { return a.Names != nil && a.Names.As == as }); a != nil {
+		if a := slicex.Locate(
+			l.Ask.Answers,
+			func(a Answer) bool { return a.Names != nil && a.Names.As == as },
+		); a != nil {
 			return a.Names
 		}
 	}
@@ -367,7 +371,10 @@ func (d *Definition) RequiredPost(f Field) procedure.Role {
 		if l.Each != nil && l.Each.Of == f.Name {
 			at, within = Unit, FlattenLines(l.Each.Do)
 		}
-		if asks := findFirst(within, func(l *Line) bool { return l.Ask != nil && l.Ask.Who.At == at }); asks != nil {
+		if asks := slicex.Locate(
+			within,
+			func(l *Line) bool { return l.Ask != nil && l.Ask.Who.At == at },
+		); asks != nil {
 			role := (*asks).Ask.Who.Role
 			if role.IsOffice() { // a unit without the office can be chosen too
 				return procedure.HeadAt(role.Level())

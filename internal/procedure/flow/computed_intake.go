@@ -13,6 +13,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/claims"
+	"gongzhi/internal/procedure/flow/internal/phrase"
 	"gongzhi/internal/procedure/flow/solver"
 	"gongzhi/internal/slicex"
 )
@@ -95,7 +96,7 @@ func (r *FormReader) checkComputedValue(f Field, o computedValue) {
 		Code:    "computed",
 		Field:   f.Name,
 		Value:   shown,
-		Message: fmt.Sprintf("「%s」为 %s%s", f.Title, shown, textIf(o.rounded, "（尾数已舍去）")),
+		Message: fmt.Sprintf("「%s」为 %s%s", f.Title, shown, phrase.If(o.rounded, "（尾数已舍去）")),
 	}
 
 	if f.ForStaff() && o.n > 0 {
@@ -134,7 +135,7 @@ func (f Field) FormatValue(n int64) string {
 		return solver.DayOf(n).Long()
 	}
 	return f.FormatNumber(n) +
-		textIf(f.Unit == "", map[Op]string{OpAge: " 周岁", OpDays: " 天", OpCases: " 件"}[f.Op()])
+		phrase.If(f.Unit == "", map[Op]string{OpAge: " 周岁", OpDays: " 天", OpCases: " 件"}[f.Op()])
 }
 
 // evaluate computes f from the values read so far, or gives the constant missing. A count of cases loads
@@ -286,7 +287,7 @@ func (r *FormReader) countCases(ctx context.Context, f Field, stored json.RawMes
 		return computedValue{}, err
 	}
 
-	own := findFirst(all, func(c claims.PersonCase) bool {
+	own := slicex.Locate(all, func(c claims.PersonCase) bool {
 		_, isCorrected := procedure.PastOf(ctx, c.Number) // the Filer of a filing names no case
 		return isCorrected || c.Number == r.who.Case
 	})

@@ -1,4 +1,4 @@
-package flow
+package flow_test
 
 import (
 	"context"
@@ -13,6 +13,11 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/claims"
+	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/checker"
+	"gongzhi/internal/procedure/flow/flowtest"
+	"gongzhi/internal/procedure/flow/library"
+	"gongzhi/internal/procedure/flow/yamlfile"
 	"gongzhi/internal/procedure/hook"
 	"gongzhi/rules/identity"
 )
@@ -49,11 +54,11 @@ order:
 `
 
 // computingX publishes subsidy with one more field, x.
-func computingX(t *testing.T, field string) *Published {
-	d, err := Read([]byte(fmt.Sprintf(subsidy, "  - {name: x, title: 结果, "+field+"}")))
+func computingX(t *testing.T, field string) *flow.Published {
+	d, err := yamlfile.Read([]byte(fmt.Sprintf(subsidy, "  - {name: x, title: 结果, "+field+"}")))
 	require.NoError(t, err)
-	require.Empty(t, Check(d).Flaws, field)
-	p, err := Publish(d.Text(), "XW", "xw-own", 1)
+	require.Empty(t, checker.Check(d).Flaws, field)
+	p, err := flow.Publish(d.Text(), "XW", "xw-own", 1)
 	require.NoError(t, err)
 	return p
 }
@@ -71,7 +76,7 @@ func told(t *testing.T, in hook.Intake, form string, who procedure.Filer, now ti
 }
 
 func cardOf(year, month, day int) string {
-	return identity.NewCard(sampleRegion, calendar.Date{Year: year, Month: time.Month(month), Day: day}, 1)
+	return identity.NewCard(flow.SampleRegion, calendar.Date{Year: year, Month: time.Month(month), Day: day}, 1)
 }
 
 func TestEveryOperation(t *testing.T) {
@@ -113,9 +118,9 @@ func TestEveryOperation(t *testing.T) {
 			`{"cause":"重病"}`: "不符合任何分档条件",
 		},
 	} {
-		in := computingX(t, field).Intake(SampleDistrict{})
+		in := computingX(t, field).Intake(flowtest.SampleDistrict{})
 		for form, want := range forms {
-			got := told(t, in, form, procedure.Filer{}, Friday)
+			got := told(t, in, form, procedure.Filer{}, flowtest.Friday)
 			if (want == "") != (got == "") || !strings.HasSuffix(got, want) {
 				t.Errorf("%s with %s: %q, want %q", field, form, got, want)
 			}
@@ -125,7 +130,7 @@ func TestEveryOperation(t *testing.T) {
 
 func TestABandInYuanIsRefusedWithItsValueInFen(t *testing.T) {
 	t.Parallel()
-	_, err := Read([]byte(
+	_, err := yamlfile.Read([]byte(
 		fmt.Sprintf(subsidy, "  - {name: x, title: 结果, type: money, computed: {op: bands, bands: [{value: 200.00}]}}"),
 	))
 	require.ErrorContains(t, err, "20000")
@@ -133,7 +138,7 @@ func TestABandInYuanIsRefusedWithItsValueInFen(t *testing.T) {
 
 func TestAnAgeRisesAtMidnightInChina(t *testing.T) {
 	t.Parallel()
-	in := computingX(t, "type: number, computed: {op: age, of: [card]}").Intake(SampleDistrict{})
+	in := computingX(t, "type: number, computed: {op: age, of: [card]}").Intake(flowtest.SampleDistrict{})
 	age := func(card, utc string, who procedure.Filer) string {
 		now, err := time.Parse(time.DateTime, utc)
 		require.NoError(t, err)
@@ -144,13 +149,17 @@ func TestAnAgeRisesAtMidnightInChina(t *testing.T) {
 	require.Contains(t, age(cardOf(1948, 2, 29), "2027-02-27 04:00:00", procedure.Filer{}), "78 周岁")
 	require.Contains(t, age(cardOf(1948, 2, 29), "2027-02-28 04:00:00", procedure.Filer{}), "79 周岁")
 	require.Contains(t, age(cardOf(1948, 2, 29), "2028-02-28 04:00:00", procedure.Filer{}), "79 周岁")
-	require.Contains(t, age(cardOf(1946, 11, 21), "2026-12-01 04:00:00", procedure.Filer{Stage: "mend", Filed: Friday}),
-		"79 周岁", "a correction keeps the day")
+	require.Contains(
+		t,
+		age(cardOf(1946, 11, 21), "2026-12-01 04:00:00", procedure.Filer{Stage: "mend", Filed: flowtest.Friday}),
+		"79 周岁",
+		"a correction keeps the day",
+	)
 }
 
 // earlierCases is a district in which everybody has the same cases.
 type earlierCases struct {
-	District
+	flowtest.SampleDistrict
 	cases []claims.PersonCase
 }
 
@@ -168,9 +177,9 @@ func TestCasesAreCountedByPersonCauseAndTime(t *testing.T) {
 	}{
 		{time.Date(2025, 12, 31, 15, 0, 0, 0, time.UTC), form(card, "重病")},
 		{time.Date(2025, 12, 31, 16, 0, 0, 0, time.UTC), form(card, "重病")}, // 1 January in China
-		{Friday.AddDate(-1, 0, 0), form(card, "重病")},
-		{Friday, form(card, "火灾")},
-		{Friday, form(cardOf(1950, 1, 2), "重病")}, // the number was corrected since
+		{flowtest.Friday.AddDate(-1, 0, 0), form(card, "重病")},
+		{flowtest.Friday, form(card, "火灾")},
+		{flowtest.Friday, form(cardOf(1950, 1, 2), "重病")}, // the number was corrected since
 	} {
 		reads.cases = append(reads.cases, claims.PersonCase{
 			Number: fmt.Sprint(i),
@@ -186,9 +195,12 @@ func TestCasesAreCountedByPersonCauseAndTime(t *testing.T) {
 		"of: [card, cause], period: {n: 1, unit: year}": "2 件",
 	} {
 		in := computingX(t, "type: number, computed: {op: cases, "+how+"}").Intake(reads)
-		require.Contains(t, told(t, in, form(card, "重病"), procedure.Filer{}, Friday), want, how)
-		require.Empty(t, told(t, in, form(card, "重病"), procedure.Filer{Actor: procedure.ResidentOf("0101")}, Friday),
-			"a resident is not told")
+		require.Contains(t, told(t, in, form(card, "重病"), procedure.Filer{}, flowtest.Friday), want, how)
+		require.Empty(
+			t,
+			told(t, in, form(card, "重病"), procedure.Filer{Actor: procedure.ResidentOf("0101")}, flowtest.Friday),
+			"a resident is not told",
+		)
 	}
 }
 
@@ -198,11 +210,11 @@ func TestAHouseholdIsCountedByEachOfItsMembers(t *testing.T) {
 		return fmt.Appendf(nil, `{"card":%q,"household":[{"card":%[1]q},{"card":%q}]}`,
 			cardOf(1950, 1, applicant), cardOf(1950, 1, member))
 	}
-	p, err := Publish(Template("subsistence").Text(), "XW", "xw-own", 1)
+	p, err := flow.Publish(library.Template("subsistence").Text(), "XW", "xw-own", 1)
 	require.NoError(t, err)
 
 	reads := earlierCases{
-		cases: []claims.PersonCase{{Number: "1", Filed: Friday, Forms: []json.RawMessage{form(1, 2)}}},
+		cases: []claims.PersonCase{{Number: "1", Filed: flowtest.Friday, Forms: []json.RawMessage{form(1, 2)}}},
 	}
 	for filed, want := range map[string]int{
 		string(form(2, 3)): 1,
@@ -210,7 +222,7 @@ func TestAHouseholdIsCountedByEachOfItsMembers(t *testing.T) {
 		string(form(2, 1)): 1,
 		string(form(3, 4)): 0,
 	} {
-		counted, err := p.CountedCases(t.Context(), reads, "2", []byte(filed), Friday)
+		counted, err := p.CountedCases(t.Context(), reads, "2", []byte(filed), flowtest.Friday)
 		require.NoError(t, err)
 		require.Len(t, counted, want, filed)
 	}
@@ -218,22 +230,37 @@ func TestAHouseholdIsCountedByEachOfItsMembers(t *testing.T) {
 
 func TestACorrectionThatChangesAComputedSumGoesBackToWhoAgreedToIt(t *testing.T) {
 	t.Parallel()
-	d, err := Read([]byte(fmt.Sprintf(subsidy, `  - {name: rate, title: 单价, type: money, at: review}
+	d, err := yamlfile.Read([]byte(fmt.Sprintf(subsidy, `  - {name: rate, title: 单价, type: money, at: review}
   - {name: x, title: 结果, type: money, at: review, computed: {op: product, of: [rate, area]}}`)))
 	require.NoError(t, err)
-	require.Empty(t, Check(d).Flaws)
-	p, err := Publish(d.Text(), "XW", "xw-own", 1)
+	require.Empty(t, checker.Check(d).Flaws)
+	p, err := flow.Publish(d.Text(), "XW", "xw-own", 1)
 	require.NoError(t, err)
 	stored := `{"area":%d,"rate":100,"x":100}`
-	require.Contains(t,
-		told(t, p.Intake(SampleDistrict{}), fmt.Sprintf(stored, 300), procedure.Filer{Stage: "mend"}, Friday), "3.00 元")
+	require.Contains(
+		t,
+		told(
+			t,
+			p.Intake(flowtest.SampleDistrict{}),
+			fmt.Sprintf(stored, 300),
+			procedure.Filer{Stage: "mend"},
+			flowtest.Friday,
+		),
+		"3.00 元",
+	)
 
 	resumesAt := func(corrected int64) string {
-		sum := func(fen int64) Values { return Values{d.Field("x").ValueOfNumber(fen)} }
-		w, _ := d.Advance(Walk{}, d.Order, Result{Answer: procedure.Agree}, nil, Change{Form: sum(100), Filled: true})
-		w, _ = d.Advance(w, d.Order, Result{Answer: procedure.Supplement}, sum(100), Change{Form: sum(100)})
-		w, _ = d.Advance(w, d.Order, Result{Answer: procedure.Submit}, sum(100),
-			Change{Form: sum(corrected), Filled: true})
+		sum := func(fen int64) flow.Values { return flow.Values{d.Field("x").ValueOfNumber(fen)} }
+		w, _ := d.Advance(
+			flow.Walk{},
+			d.Order,
+			flow.Result{Answer: procedure.Agree},
+			nil,
+			flow.Change{Form: sum(100), Filled: true},
+		)
+		w, _ = d.Advance(w, d.Order, flow.Result{Answer: procedure.Supplement}, sum(100), flow.Change{Form: sum(100)})
+		w, _ = d.Advance(w, d.Order, flow.Result{Answer: procedure.Submit}, sum(100),
+			flow.Change{Form: sum(corrected), Filled: true})
 		return d.Order[w.At].Name
 	}
 	require.Equal(t, "decide", resumesAt(100))

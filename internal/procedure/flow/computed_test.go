@@ -1,4 +1,4 @@
-package flow
+package flow_test
 
 import (
 	"testing"
@@ -6,37 +6,76 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/checker"
+	"gongzhi/internal/procedure/flow/flowtest"
 )
 
 func TestComputedFieldsAreProvenAndReplaceWhatWasSent(t *testing.T) {
 	t.Parallel()
 	const number, money = procedure.FieldNumber, procedure.FieldMoney
-	made := func(bands ...Band) *Definition {
-		return WithFields(
-			Field{
+	made := func(bands ...flow.Band) *flow.Definition {
+		return flowtest.WithFields(
+			flow.Field{
 				Name:    "members",
 				Type:    procedure.FieldRows,
-				Columns: []Field{{Name: "pay", Title: "收入", Type: money}},
+				Columns: []flow.Field{{Name: "pay", Title: "收入", Type: money}},
 			},
-			Field{Name: "born", Type: procedure.FieldDate},
-			Field{Name: "income", Type: money, Computed: &Computed{Op: OpSum, Of: []string{"members"}, Column: "pay"}},
-			Field{Name: "heads", Type: number, Computed: &Computed{Op: OpCount, Of: []string{"members"}}},
-			Field{Name: "share", Type: money, Computed: &Computed{Op: OpQuotient, Of: []string{"income", "heads"}}},
-			Field{Name: "age", Type: number, Least: 80, Computed: &Computed{Op: OpAge, Of: []string{"born"}}},
-			Field{Name: "grant", Type: money, Computed: &Computed{Op: OpBands, Bands: bands}},
+			flow.Field{Name: "born", Type: procedure.FieldDate},
+			flow.Field{
+				Name:     "income",
+				Type:     money,
+				Computed: &flow.Computed{Op: flow.OpSum, Of: []string{"members"}, Column: "pay"},
+			},
+			flow.Field{
+				Name:     "heads",
+				Type:     number,
+				Computed: &flow.Computed{Op: flow.OpCount, Of: []string{"members"}},
+			},
+			flow.Field{
+				Name:     "share",
+				Type:     money,
+				Computed: &flow.Computed{Op: flow.OpQuotient, Of: []string{"income", "heads"}},
+			},
+			flow.Field{
+				Name:     "age",
+				Type:     number,
+				Least:    80,
+				Computed: &flow.Computed{Op: flow.OpAge, Of: []string{"born"}},
+			},
+			flow.Field{Name: "grant", Type: money, Computed: &flow.Computed{Op: flow.OpBands, Bands: bands}},
 		)
 	}
-	old, rest := Band{[]Test{Reaches("age", 85)}, 20_000}, Band{Value: 10_000}
-	d := AskIf(made(old, rest), "x", Reaches("grant", 20_000), Not(Reaches("share", 100_000)))
-	require.Empty(t, Check(d).Flaws)
-	require.Equal(t, []string{"computed.band grant"}, Codes(Check(made(rest, old)).Flaws))
-	require.Equal(t, []string{"order.unreachable x"},
-		Codes(Check(AskIf(made(old, rest), "x", Reaches("grant", 20_000), Not(Reaches("age", 85)))).Flaws))
+	old, rest := flow.Band{[]flow.Test{flowtest.Reaches("age", 85)}, 20_000}, flow.Band{Value: 10_000}
+	d := flowtest.AskIf(
+		made(old, rest),
+		"x",
+		flowtest.Reaches("grant", 20_000),
+		flowtest.Not(flowtest.Reaches("share", 100_000)),
+	)
+	require.Empty(t, checker.Check(d).Flaws)
+	require.Equal(t, []string{"computed.band grant"}, flowtest.Codes(checker.Check(made(rest, old)).Flaws))
+	require.Equal(
+		t,
+		[]string{"order.unreachable x"},
+		flowtest.Codes(
+			checker.Check(
+				flowtest.AskIf(
+					made(old, rest),
+					"x",
+					flowtest.Reaches("grant", 20_000),
+					flowtest.Not(flowtest.Reaches("age", 85)),
+				),
+			).Flaws,
+		),
+	)
 
-	p, err := Publish(d.Text(), "XW", "xw-own", 1)
+	p, err := flow.Publish(d.Text(), "XW", "xw-own", 1)
 	require.NoError(t, err)
-	check, err := p.Intake(SampleDistrict{}).Check(t.Context(),
-		[]byte(`{"members":[{"pay":100},{"pay":99}],"born":"1946-11-21","share":1}`), procedure.Filer{}, Friday)
+	check, err := p.Intake(flowtest.SampleDistrict{}).Check(t.Context(),
+		[]byte(
+			`{"members":[{"pay":100},{"pay":99}],"born":"1946-11-21","share":1}`,
+		), procedure.Filer{}, flowtest.Friday)
 	require.NoError(t, err)
 	require.Equal(t, map[string]any{
 		"income": int64(199),
@@ -50,21 +89,25 @@ func TestComputedFieldsAreProvenAndReplaceWhatWasSent(t *testing.T) {
 
 func TestAComputationCanBeCapped(t *testing.T) {
 	t.Parallel()
-	capped := Field{
+	capped := flow.Field{
 		Name:     "paid",
 		Title:    "补助",
 		Type:     procedure.FieldNumber,
-		Computed: &Computed{Op: OpSum, Of: []string{"cost"}, AtMost: 500},
+		Computed: &flow.Computed{Op: flow.OpSum, Of: []string{"cost"}, AtMost: 500},
 	}
 
-	d := WithFields(Field{Name: "cost", Title: "费用", Type: procedure.FieldNumber}, capped)
+	d := flowtest.WithFields(flow.Field{Name: "cost", Title: "费用", Type: procedure.FieldNumber}, capped)
 	for cost, paid := range map[int64]int64{499: 499, 500: 500, 501: 500} {
-		stored, _ := Accepted(t, d, Values{d.Field("cost").ValueOfNumber(cost)}, "")
+		stored, _ := flowtest.Accepted(t, d, flow.Values{d.Field("cost").ValueOfNumber(cost)}, "")
 		require.Equal(t, paid, stored.Get("paid").Number())
 	}
 
-	require.Equal(t, "「cost」，封顶值为 500", d.describeComputed(capped))
-	require.Contains(t, Codes(Check(AskIf(d, "large", Reaches("paid", 501))).Flaws), "order.unreachable large")
+	require.Equal(t, "「cost」，封顶值为 500", d.DescribeComputed(capped))
+	require.Contains(
+		t,
+		flowtest.Codes(checker.Check(flowtest.AskIf(d, "large", flowtest.Reaches("paid", 501))).Flaws),
+		"order.unreachable large",
+	)
 	capped.Computed.AtMost = -1
-	require.Equal(t, "computed.kind", Check(d).Flaws[0].Code)
+	require.Equal(t, "computed.kind", checker.Check(d).Flaws[0].Code)
 }

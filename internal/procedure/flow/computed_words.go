@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"gongzhi/internal/procedure/flow/internal/phrase"
 	"gongzhi/internal/slicex"
 )
 
@@ -39,13 +40,13 @@ func (d *Definition) describeComputed(field Field) string {
 	}
 
 	const rounding = "，尾数舍去，不进位"
-	capped := textIf(field.IsCapped(), "，封顶值为 "+field.FormatValue(c.AtMost))
+	capped := phrase.If(field.IsCapped(), "，封顶值为 "+field.FormatValue(c.AtMost))
 	switch c.Op {
 	case OpSum:
 		if column := d.SummedColumn(c); column != nil {
 			return of(0) + "中各行「" + column.Title + "」的合计"
 		}
-		return strings.ReplaceAll(joinWords(c.Of, d.FieldDisplayName), "」、「", "」加「") + capped
+		return strings.ReplaceAll(phrase.Join(c.Of, d.FieldDisplayName), "」、「", "」加「") + capped
 	case OpCount:
 		if d.countsChoices(field) {
 			return of(0) + "的已选项数"
@@ -56,29 +57,29 @@ func (d *Definition) describeComputed(field Field) string {
 	case OpDifference:
 		return of(0) + "减" + of(1) + "，差为负数时按 0 计算" + capped
 	case OpProduct:
-		return of(0) + "乘以" + of(1) + textIf(d.MayRound(field), rounding) + capped
+		return of(0) + "乘以" + of(1) + phrase.If(d.MayRound(field), rounding) + capped
 	case OpQuotient:
 		return of(0) + "除以" + of(1) + rounding + capped
 	case OpAge:
-		return "按" + of(0) + "计算至发起当天的周岁" + textIf(d.IsUpdatable(field.Name), "，更新时计算至更新当日")
+		return "按" + of(0) + "计算至发起当天的周岁" + phrase.If(d.IsUpdatable(field.Name), "，更新时计算至更新当日")
 	case OpAfter:
 		return of(0) + "之后满 " + cmp.Or(c.Period, &Period{}).Length().String() + "的日期"
 	case OpCases:
-		words := "同一" + of(0) + textIf(d.isListedInTable(c.Of), "（含表中同户人员）") +
-			"在全区的其他在办及已通过办件" + textIf(d.RecordsPayment(), "（已付款的，不论结果均计入）")
+		words := "同一" + of(0) + phrase.If(d.isListedInTable(c.Of), "（含表中同户人员）") +
+			"在全区的其他在办及已通过办件" + phrase.If(d.RecordsPayment(), "（已付款的，不论结果均计入）")
 		if len(c.Of) > 1 {
-			words += "，仅统计" + joinWords(c.Of[1:], d.FieldDisplayName) + "相同的"
+			words += "，仅统计" + phrase.Join(c.Of[1:], d.FieldDisplayName) + "相同的"
 		}
 		if c.Period != nil {
 			words += "，仅统计 " + c.Period.Length().String() + "内发起的"
 		}
-		return words + textIf(c.SameYear, "，仅统计同一自然年度发起的") + "；不含已撤回和未通过的办件"
+		return words + phrase.If(c.SameYear, "，仅统计同一自然年度发起的") + "；不含已撤回和未通过的办件"
 	}
 
 	var bands []string
 	for _, b := range c.Bands {
-		lead := cmp.Or(textIf(len(b.When) > 0, d.DescribeTests(b.When)+"的"),
-			textIf(len(c.Bands) > 1, "其他"), "固定为")
+		lead := cmp.Or(phrase.If(len(b.When) > 0, d.DescribeTests(b.When)+"的"),
+			phrase.If(len(c.Bands) > 1, "其他"), "固定为")
 		bands = append(bands, lead+" "+field.FormatValue(b.Value))
 	}
 

@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow/internal/phrase"
 )
 
 // This file has helpers for the conditions (Test) in a definition, such as "the date is at least 30 days after the
@@ -168,9 +169,9 @@ func (d *Definition) describeDateTest(t Test) string {
 		words += d.FieldDisplayName(gap.Of)
 	}
 	if gap.N == 1 && gap.Unit == calendar.Day {
-		return textIf(t.Not, "不") + words
+		return phrase.If(t.Not, "不") + words
 	}
-	return words + textIf(t.Not, "不") + "满 " + calendar.Period{N: gap.N, Unit: gap.Unit}.String()
+	return words + phrase.If(t.Not, "不") + "满 " + calendar.Period{N: gap.N, Unit: gap.Unit}.String()
 }
 
 // EmptyText returns what a notice or document prints for f when f is left empty, or "" if f must have a value.

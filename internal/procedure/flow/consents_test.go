@@ -1,4 +1,4 @@
-package flow
+package flow_test
 
 import (
 	"encoding/json"
@@ -8,6 +8,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/library"
 )
 
 func TestOnlyClientsAreToldWhichAnswerConsents(t *testing.T) {
@@ -20,17 +22,17 @@ func TestOnlyClientsAreToldWhichAnswerConsents(t *testing.T) {
 	}
 
 	for _, c := range []struct {
-		answer   Answer
+		answer   flow.Answer
 		consents bool
 	}{
-		{Answer{Answer: "granted", Label: "照准", Means: MeansConsent}, true},
-		{Answer{Answer: procedure.Agree, Label: "已通过电话告知", Means: MeansDone}, false},
+		{flow.Answer{Answer: "granted", Label: "照准", Means: flow.MeansConsent}, true},
+		{flow.Answer{Answer: procedure.Agree, Label: "已通过电话告知", Means: flow.MeansDone}, false},
 		// Earlier formats declare no meanings.
-		{Answer{Answer: "granted", Label: "准予报销"}, true},
-		{Answer{Answer: procedure.Agree, Label: "照办"}, true},
-		{Answer{Answer: procedure.Agree, Label: "不予报销"}, false},
+		{flow.Answer{Answer: "granted", Label: "准予报销"}, true},
+		{flow.Answer{Answer: procedure.Agree, Label: "照办"}, true},
+		{flow.Answer{Answer: procedure.Agree, Label: "不予报销"}, false},
 	} {
-		d := Template("simple")
+		d := library.Template("simple")
 		d.Stage("review").Answers[0] = c.answer
 		p := d.Procedure()
 		p.Definition = "digest" // as when it is published

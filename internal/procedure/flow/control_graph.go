@@ -7,25 +7,26 @@ import (
 	"gongzhi/internal/slicex"
 )
 
-// ControlGraph is the control-flow graph of a definition. It has every path that a case can take, and some that none can: a
+// ControlGraph is the control-flow graph of a definition. It has every path that a case can take, and some that none
+// can: a
 // condition may come out either way, unless it is one that the graph was asked to decide. So what holds on all its
 // paths holds for all cases.
 type ControlGraph struct {
 	d     *Definition
-	after map[string]string // the line that follows each line; the last of a lane is followed by what follows the lanes
-	nodes []*Vertex         // the first is where a case begins
+	After map[string]string // the line that follows each line; the last of a lane is followed by what follows the lanes
+	Nodes []*Vertex         // the first is where a case begins
 }
 
 // Vertex is a line, with the last answers of the stages that decided conditions read.
 type Vertex struct {
-	line  *Line
+	Line  *Line
 	known Values
-	arcs  []Arc
+	Arcs  []Arc
 }
 
 // Arc leads from a vertex to one that can follow it, or to nil if the case ends.
 type Arc struct {
-	from, to *Vertex
+	From, To *Vertex
 	done     bool // the line was carried out: not skipped, returned, left unanswered or left without its fields
 	returns  bool // a return or a correction
 	answer   procedure.Answer
@@ -33,10 +34,11 @@ type Arc struct {
 	replaces string
 }
 
-// NewControlGraph builds d's control-flow graph. It evaluates the conditions of the lines in decided, which may read only
+// NewControlGraph builds d's control-flow graph. It evaluates the conditions of the lines in decided, which may read
+// only
 // answers of stages; every other condition gets an arc for both results.
 func NewControlGraph(d *Definition, decided []string) *ControlGraph {
-	g := &ControlGraph{d: d, after: map[string]string{}}
+	g := &ControlGraph{d: d, After: map[string]string{}}
 	g.linkSuccessors(d.Order, "")
 	var tracked []string
 	for _, name := range decided {
@@ -46,40 +48,40 @@ func NewControlGraph(d *Definition, decided []string) *ControlGraph {
 	}
 
 	at := func(name string, known Values) *Vertex {
-		i := slices.IndexFunc(g.nodes, func(v *Vertex) bool {
-			return v.line.Name == name && !slices.ContainsFunc(tracked, func(stage string) bool {
+		i := slices.IndexFunc(g.Nodes, func(v *Vertex) bool {
+			return v.Line.Name == name && !slices.ContainsFunc(tracked, func(stage string) bool {
 				return v.known.Get(stage).Is != known.Get(stage).Is
 			})
 		})
 		if i < 0 {
-			i, g.nodes = len(g.nodes), append(g.nodes, &Vertex{line: d.Line(name), known: known})
+			i, g.Nodes = len(g.Nodes), append(g.Nodes, &Vertex{Line: d.Line(name), known: known})
 		}
-		return g.nodes[i]
+		return g.Nodes[i]
 	}
 
 	at(d.Order[0].Name, nil)
-	for i := 0; i < len(g.nodes); i++ {
-		v := g.nodes[i]
-		l, certain := v.line, slices.Contains(decided, v.line.Name)
+	for i := 0; i < len(g.Nodes); i++ {
+		v := g.Nodes[i]
+		l, certain := v.Line, slices.Contains(decided, v.Line.Name)
 		add := func(to string, answer procedure.Answer, done bool) {
 			known := v.known
 			if answer != procedure.NoAnswer && slices.Contains(tracked, l.Name) {
 				known = known.With(Value{Name: l.Name, Is: string(answer)})
 			}
 			a := Arc{
-				from:    v,
+				From:    v,
 				done:    done,
 				returns: answer == procedure.Return,
 				answer:  answer,
 			}
 			if to != "" {
-				a.to = at(to, known)
+				a.To = at(to, known)
 			}
-			v.arcs = append(v.arcs, a)
+			v.Arcs = append(v.Arcs, a)
 		}
 
 		if len(l.When) > 0 && (!certain || !v.known.Hold(l.When)) {
-			add(g.after[l.Name], procedure.NoAnswer, false)
+			add(g.After[l.Name], procedure.NoAnswer, false)
 		}
 		if !certain || v.known.Hold(l.When) {
 			g.addExits(l, add)
@@ -93,7 +95,7 @@ func NewControlGraph(d *Definition, decided []string) *ControlGraph {
 // linkSuccessors fills in g.after for a list and its nested lists. after is the line that follows the list.
 func (g *ControlGraph) linkSuccessors(list []Line, after string) {
 	for _, l := range slices.Backward(list) {
-		g.after[l.Name] = after
+		g.After[l.Name] = after
 		for _, inner := range l.Lists() {
 			g.linkSuccessors(inner, after)
 		}
@@ -106,7 +108,7 @@ func (g *ControlGraph) linkSuccessors(list []Line, after string) {
 func (g *ControlGraph) addExits(l *Line, add func(to string, answer procedure.Answer, done bool)) {
 	next := func(to string) string {
 		if to == "" || to == Onward {
-			return g.after[l.Name]
+			return g.After[l.Name]
 		}
 		return to
 	}
@@ -144,67 +146,67 @@ func (g *ControlGraph) addCorrectionArcs() {
 	names := append(g.d.FieldsAskedAt(""), string(procedure.AtCommunities))
 	var more []Arc
 	for _, name := range names {
-		reads := func(v *Vertex) bool { return slices.Contains(g.d.dependencies(*v.line), name) }
-		for _, reader := range g.Search("", func(a Arc) bool { return reads(a.from) }).order {
+		reads := func(v *Vertex) bool { return slices.Contains(g.d.dependencies(*v.Line), name) }
+		for _, reader := range g.Search("", func(a Arc) bool { return reads(a.From) }).Order {
 			if !reads(reader) {
 				continue
 			}
-			for _, v := range g.nodes {
-				if v.line.Ask != nil && v.line.Ask.Corrects && g.d.IsLater(v.line.Name, reader.line.Name) {
-					more = append(more, Arc{from: v, to: reader, returns: true})
+			for _, v := range g.Nodes {
+				if v.Line.Ask != nil && v.Line.Ask.Corrects && g.d.IsLater(v.Line.Name, reader.Line.Name) {
+					more = append(more, Arc{From: v, To: reader, returns: true})
 				}
 			}
 		}
 	}
 
 	for _, a := range more {
-		a.from.arcs = append(a.from.arcs, a)
+		a.From.Arcs = append(a.From.Arcs, a)
 	}
 }
 
 // MarkReplacement records that an answer of a stage stands for a display.
 func (g *ControlGraph) MarkReplacement(stage string, answer procedure.Answer, display string) {
-	for _, v := range g.nodes {
-		for i, a := range v.arcs {
-			if v.line.Name == stage && a.answer == answer {
-				v.arcs[i].replaces = display
+	for _, v := range g.Nodes {
+		for i, a := range v.Arcs {
+			if v.Line.Name == stage && a.answer == answer {
+				v.Arcs[i].replaces = display
 			}
 		}
 	}
 }
 
-// searchResult is the result of a breadth-first search.
-type searchResult struct {
-	order []*Vertex
+// SearchResult is the result of a breadth-first search.
+type SearchResult struct {
+	Order []*Vertex
 	by    map[*Vertex]Arc
 	first map[*Vertex]bool
 }
 
 // Search returns the vertices that a breadth-first search reaches after the line from was carried out, or from the
 // filing if from is empty. Beyond the first step it follows no arc for which closed returns true.
-func (g *ControlGraph) Search(from string, closed func(Arc) bool) searchResult {
-	r := searchResult{by: map[*Vertex]Arc{}, first: map[*Vertex]bool{}}
+func (g *ControlGraph) Search(from string, closed func(Arc) bool) SearchResult {
+	r := SearchResult{by: map[*Vertex]Arc{}, first: map[*Vertex]bool{}}
 	visit := func(a Arc, first bool) {
-		if _, seen := r.by[a.to]; !seen && a.to != nil {
-			r.order = append(r.order, a.to)
-			r.by[a.to], r.first[a.to] = a, first
+		if _, seen := r.by[a.To]; !seen && a.To != nil {
+			r.Order = append(r.Order, a.To)
+			r.by[a.To], r.first[a.To] = a, first
 		}
 	}
 
 	if from == "" {
-		visit(Arc{to: g.nodes[0]}, true)
+		visit(Arc{To: g.Nodes[0]}, true)
 	}
 
-	for _, v := range g.nodes {
-		for _, a := range v.arcs {
-			if v.line.Name == from && a.done {
+	for _, v := range g.Nodes {
+		for _, a := range v.Arcs {
+			if v.Line.Name == from && a.done {
 				visit(a, true)
 			}
 		}
 	}
 
-	for i := 0; i < len(r.order); i++ {
-		for _, a := range r.order[i].arcs {
+	for i := 0; i < len(r.Order); i++ {
+		for _, a := range r.Order[i].Arcs {
 			if !closed(a) {
 				visit(a, false)
 			}
@@ -215,15 +217,15 @@ func (g *ControlGraph) Search(from string, closed func(Arc) bool) searchResult {
 }
 
 // Find returns a vertex at which a line can be carried out, or nil.
-func (r searchResult) Find(line string) *Vertex {
-	return slicex.First(r.order, func(v *Vertex) bool {
-		return v.line.Name == line && slices.ContainsFunc(v.arcs, func(a Arc) bool { return a.done })
+func (r SearchResult) Find(line string) *Vertex {
+	return slicex.First(r.Order, func(v *Vertex) bool {
+		return v.Line.Name == line && slices.ContainsFunc(v.Arcs, func(a Arc) bool { return a.done })
 	})
 }
 
 // PathTo returns the arcs by which the search has reached a vertex, in order.
-func (r searchResult) PathTo(to *Vertex) (arcs []Arc) {
-	for v := to; r.by[v].from != nil; v = r.by[v].from {
+func (r SearchResult) PathTo(to *Vertex) (arcs []Arc) {
+	for v := to; r.by[v].From != nil; v = r.by[v].From {
 		arcs = append(arcs, r.by[v])
 		if r.first[v] {
 			break
@@ -235,19 +237,19 @@ func (r searchResult) PathTo(to *Vertex) (arcs []Arc) {
 
 // SearchAvoiding returns the vertices reachable after the line from without carrying out a line in guard. returns says
 // whether returns and corrections are followed too.
-func (g *ControlGraph) SearchAvoiding(from string, guard []string, returns bool) searchResult {
+func (g *ControlGraph) SearchAvoiding(from string, guard []string, returns bool) SearchResult {
 	return g.Search(from, func(a Arc) bool {
 		isReplaced := a.replaces != "" && slices.Contains(guard, a.replaces)
-		return (a.done && slices.Contains(guard, a.from.line.Name)) || isReplaced || (a.returns && !returns)
+		return (a.done && slices.Contains(guard, a.From.Line.Name)) || isReplaced || (a.returns && !returns)
 	})
 }
 
 // SearchWithoutTest returns the vertices reachable after the line from without passing the line named test or
 // taking any of the conditional jumps in all, whose order thus does not matter. It follows returns and corrections
 // only if from is empty.
-func (g *ControlGraph) SearchWithoutTest(from, test string, all []string) searchResult {
+func (g *ControlGraph) SearchWithoutTest(from, test string, all []string) SearchResult {
 	return g.Search(from, func(a Arc) bool {
-		return a.from.line.Name == test || (a.done && slices.Contains(all, a.from.line.Name)) ||
+		return a.From.Line.Name == test || (a.done && slices.Contains(all, a.From.Line.Name)) ||
 			(a.returns && from != "")
 	})
 }

@@ -35,7 +35,7 @@ func (tr *tracer) traceCopy(l Line, was, is Values, s *stretch) {
 	}
 
 	dropsUnit := func(outer EnclosingList) bool {
-		return outer.line.Each != nil && !slices.Contains(unitsOf(is.Get(outer.line.Each.Of)), is.Get(Unit).Is)
+		return outer.Line.Each != nil && !slices.Contains(unitsOf(is.Get(outer.Line.Each.Of)), is.Get(Unit).Is)
 	}
 	if q.was != q.is && is.Hold(l.When) && !slices.ContainsFunc(d.EnclosingLists(l.Name), dropsUnit) {
 		tr.requoted = append(tr.requoted, q)

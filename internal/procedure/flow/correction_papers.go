@@ -60,7 +60,7 @@ func (tr *tracer) findLaneOf(n procedure.PostedNotice, form Values, write func(k
 	for _, outer := range tr.Definition.EnclosingLists(n.What) {
 		var choices Values
 		var wider []Values
-		switch l := outer.line; {
+		switch l := outer.Line; {
 		case l.Each != nil:
 			choices = slicex.Map(form.Get(l.Each.Of).Holders, UnitValue)
 		case l.Every != nil:
@@ -182,12 +182,12 @@ func (tr *tracer) isCorrectedOpinion(variable string, before int64) bool {
 func (d *Definition) valuesOfSubject(letter procedure.IssuedLetter, form Values) (values Values) {
 	parts := strings.Fields(letter.Subject)
 	for _, outer := range d.EnclosingLists(letter.Line) {
-		switch l := outer.line; {
+		switch l := outer.Line; {
 		case len(parts) == 0:
 		case l.Every != nil:
 			values = append(values, Value{Name: Round, Is: parts[len(parts)-1]})
 		case l.Each != nil:
-			listed := findFirst(form.Get(l.Each.Of).Holders, func(h procedure.Holder) bool {
+			listed := slicex.Locate(form.Get(l.Each.Of).Holders, func(h procedure.Holder) bool {
 				return h.Unit == parts[0]
 			})
 			values = append(values, UnitValue(*cmp.Or(listed, &procedure.Holder{Unit: parts[0]})))

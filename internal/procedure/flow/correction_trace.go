@@ -8,6 +8,7 @@ import (
 	"strconv"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow/internal/phrase"
 	"gongzhi/internal/slicex"
 	"gongzhi/rules"
 )
@@ -86,7 +87,7 @@ func (tr *tracer) walkList(list []Line, known Values, s stretch) (_ stretch, jum
 		}
 		w, _ = w.Next(list, r)
 		if !s.stopped && !w.IsOver(list) && seen[w.At] {
-			s.stopped, jump = true, textIf(r.Answer != procedure.Return, l.Name)
+			s.stopped, jump = true, phrase.If(r.Answer != procedure.Return, l.Name)
 		}
 	}
 
@@ -451,7 +452,7 @@ func UnitValue(h procedure.Holder) Value {
 func (tr *tracer) tracePeriods(l Line, known Values, s stretch) stretch {
 	tr.passNoReturn(&s, "本办件已进入定期办理阶段")
 	isWaiting := slices.Contains(tr.waits, l.Name)
-	periods := countTrue(slices.Contains(tr.waited, l.Name))
+	periods := slicex.CountTrue(slices.Contains(tr.waited, l.Name))
 	for _, t := range tr.Tasks {
 		if tr.Definition.Scope(t.Stage).Periods == l.Name && tr.Definition.SetAt(l.Name, known).Covers(t.Set) {
 			n, _ := strconv.Atoi(t.Set.Period) // the workflow has written it

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
 )
 
 // After a wrong value is corrected, it may turn out that a step (line) should not have run at all, or not for some
@@ -74,7 +75,7 @@ func (tr *tracer) retractNotice(s *procedure.Sequel, p paper) {
 func (tr *tracer) withdrawLetter(s *procedure.Sequel, p paper) {
 	subject := tr.Definition.Letter(p.line, p.known).Subject
 	isOfPaper := func(l procedure.IssuedLetter) bool { return l.Line == p.line.Name && l.Subject == subject }
-	letter := findFirst(tr.lettersInForce(), isOfPaper)
+	letter := slicex.Locate(tr.lettersInForce(), isOfPaper)
 	if letter == nil {
 		return
 	}

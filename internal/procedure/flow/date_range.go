@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
 )
 
 // isFiledDate reports whether f is a date that the filer enters.
@@ -22,7 +23,7 @@ func (d *Definition) isDateRange(first, last Field) bool {
 
 // findDayCount returns the field that counts the days from first to last, or nil.
 func (d *Definition) findDayCount(first, last Field) *Field {
-	return findFirst(d.Form, func(f Field) bool {
+	return slicex.Locate(d.Form, func(f Field) bool {
 		return f.Op() == OpDays && slices.Equal(f.Sources(), []string{first.Name, last.Name})
 	})
 }
@@ -32,7 +33,7 @@ func (d *Definition) findDayCount(first, last Field) *Field {
 func (d *Definition) addDateRangeHints(hints map[string]any) {
 	follows := map[string]string{}
 	for _, last := range d.Form {
-		first := findFirst(d.Form, func(f Field) bool { return d.isDateRange(f, last) })
+		first := slicex.Locate(d.Form, func(f Field) bool { return d.isDateRange(f, last) })
 		if first != nil && last.isMandatory() {
 			follows[last.Name] = first.Name
 		}

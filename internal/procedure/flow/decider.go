@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow/internal/phrase"
+	"gongzhi/internal/slicex"
 )
 
 // Which office has decided a case depends on the path that the case took. A document template can use these variables
@@ -23,8 +25,8 @@ const (
 // defaultAppeal names no remedy and no period, because these depend on the law of each procedure.
 const defaultAppeal = "如有异议，可向作出决定的单位或其上级单位反映。"
 
-func variableFor(name string) string   { return "{" + name + "}" }
-func unitVariable(stage string) string { return variableFor(stage + "." + procedure.PartUnit) }
+func VariableFor(name string) string   { return "{" + name + "}" }
+func unitVariable(stage string) string { return VariableFor(stage + "." + procedure.PartUnit) }
 
 func isDeciderVariable(name string) bool {
 	return slices.Contains([]string{CaseRefuser, CaseReason, CaseAppeal, CaseApprover, CaseHandler}, name)
@@ -33,7 +35,7 @@ func isDeciderVariable(name string) bool {
 // NamesDecider reports whether the document or the signature of a line depends on who has answered.
 func (l Line) NamesDecider() bool {
 	return slices.ContainsFunc(l.Issue.Variables(), isDeciderVariable) ||
-		(l.Show != nil && l.Show.Signed == variableFor(CaseHandler))
+		(l.Show != nil && l.Show.Signed == VariableFor(CaseHandler))
 }
 
 // IsUnsigned reports whether l is a document or a notice without a signature.
@@ -46,11 +48,11 @@ func (d *Definition) signByDefault(l *Line) {
 	end := d.EndAfterDocuments(*l)
 	switch {
 	case l.Show != nil:
-		l.Show.Signed = variableFor(CaseHandler)
+		l.Show.Signed = VariableFor(CaseHandler)
 	case end != nil && end.TurnsDown():
-		l.Issue.Signed = variableFor(CaseRefuser)
+		l.Issue.Signed = VariableFor(CaseRefuser)
 	default:
-		l.Issue.Signed = variableFor(CaseApprover)
+		l.Issue.Signed = VariableFor(CaseApprover)
 	}
 }
 
@@ -58,7 +60,7 @@ func (d *Definition) signByDefault(l *Line) {
 func (d *Definition) EndAfterDocuments(l Line) *End {
 	for _, list := range d.allLists() {
 		if at := LineIndex(list, l.Name); at >= 0 {
-			return cmp.Or(findFirst(list[at:], func(o Line) bool { return o.Issue == nil }), &Line{}).End
+			return cmp.Or(slicex.Locate(list[at:], func(o Line) bool { return o.Issue == nil }), &Line{}).End
 		}
 	}
 	return nil
@@ -135,8 +137,8 @@ func (d *Definition) unitConsents(l Line, t *Track) (consents Values) {
 				if each != nil && each.Name == done.Line && each != d.EachAround(l.Name) &&
 					inner.Walk.IsOver(each.Each.Do) {
 					asked := known.Get(d.Stage(stage).Who.At).Holders
-					body := textIf(len(asked) == 1,
-						joinWords(asked, func(h procedure.Holder) string { return h.UnitName }))
+					body := phrase.If(len(asked) == 1,
+						phrase.Join(asked, func(h procedure.Holder) string { return h.UnitName }))
 					body = strings.ReplaceAll(body, "{", "｛") // a name is no variable
 					consents = append(consents, Value{Name: stage, Is: known.Get(stage).Is, Text: body})
 				}
@@ -158,8 +160,8 @@ func (d *Definition) NameJointApprovers(l Line, values Values, t *Track) *Issue 
 			units = append(units, unitVariable(stage))
 		}
 		for _, v := range consents { // the units of one `each` may have consented last at different stages
-			units = appendMissing(units,
-				textIf(d.EachAround(v.Name) == d.EachAround(stage), cmp.Or(v.Text, unitVariable(v.Name))))
+			units = slicex.AppendMissing(units,
+				phrase.If(d.EachAround(v.Name) == d.EachAround(stage), cmp.Or(v.Text, unitVariable(v.Name))))
 		}
 	}
 
@@ -167,7 +169,7 @@ func (d *Definition) NameJointApprovers(l Line, values Values, t *Track) *Issue 
 		!slices.Contains(l.Issue.Variables(), CaseApprover) {
 		return nil
 	}
-	issue, replacer := *l.Issue, strings.NewReplacer(variableFor(CaseApprover), strings.Join(units, "、"))
+	issue, replacer := *l.Issue, strings.NewReplacer(VariableFor(CaseApprover), strings.Join(units, "、"))
 	issue.To, issue.Text = replacer.Replace(issue.To), replacer.Replace(issue.Text)
 	if !d.IsSignedByChooser(l, values) {
 		issue.Signed = replacer.Replace(issue.Signed)
@@ -196,14 +198,14 @@ func (d *Definition) resolveDeciders(l Line, values Values) *Issue {
 	found := d.findDeciders(l, values)
 	unitOf := func(stage string) string {
 		if stage = cmp.Or(stage, found.handler); stage == "" {
-			return variableFor(CaseHost)
+			return VariableFor(CaseHost)
 		}
 		return unitVariable(stage)
 	}
 
 	reason := cmp.Or(d.EndAfterDocuments(l), &End{Text: "（无）"}).Text
 	if found.refuser != "" {
-		reason = variableFor(found.refuser + "." + procedure.PartOpinion)
+		reason = VariableFor(found.refuser + "." + procedure.PartOpinion)
 	}
 
 	texts := map[string]string{
@@ -214,12 +216,12 @@ func (d *Definition) resolveDeciders(l Line, values Values) *Issue {
 		CaseAppeal:   cmp.Or(d.Appeal, defaultAppeal),
 	}
 
-	resolve := func(name string) string { return cmp.Or(texts[name], variableFor(name)) }
+	resolve := func(name string) string { return cmp.Or(texts[name], VariableFor(name)) }
 	issue := *l.Issue
 	issue.To = ReplaceVariables(issue.To, resolve)
 	issue.Text = ReplaceVariables(issue.Text, resolve)
 	if d.IsSignedByChooser(l, values) {
-		issue.Signed = variableFor(CaseHandler)
+		issue.Signed = VariableFor(CaseHandler)
 	}
 
 	issue.Signed = ReplaceVariables(issue.Signed, resolve)
@@ -232,7 +234,7 @@ func (d *Definition) resolveDeciders(l Line, values Values) *Issue {
 func (d *Definition) IsSignedByChooser(l Line, values Values) bool {
 	stage := d.findDeciders(l, values).handler
 	isChoice := func(a Answer) bool { return string(a.Answer) == values.Get(stage).Is && a.Then == l.Name }
-	return l.Issue.Signed == variableFor(CaseApprover) && stage != "" &&
+	return l.Issue.Signed == VariableFor(CaseApprover) && stage != "" &&
 		slices.ContainsFunc(d.Stage(stage).Answers[1:], isChoice)
 }
 
@@ -248,9 +250,9 @@ func (d *Definition) AnsweringUnit(stage, name string) Values {
 // Signer returns who signs the notice of the line l, in a case with these values that the unit host has filed.
 func (d *Definition) Signer(l Line, host string, values Values) string {
 	switch l.Show.Signed {
-	case "", variableFor(CaseHost):
+	case "", VariableFor(CaseHost):
 		return host
-	case variableFor(CaseHandler):
+	case VariableFor(CaseHandler):
 		return cmp.Or(values.Get(d.findDeciders(l, values).handler+"."+procedure.PartUnit).Is, host)
 	}
 	return l.Show.Signed

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow/internal/phrase"
 	"gongzhi/internal/slicex"
 )
 
@@ -31,7 +32,7 @@ func (s statement) difference(before, after string) Difference {
 func Differences(old, next *Definition) []Difference {
 	was, is := old.listStatements(), next.listStatements()
 	find := func(all []statement, key string) *statement {
-		return findFirst(all, func(s statement) bool { return s.key == key })
+		return slicex.Locate(all, func(s statement) bool { return s.key == key })
 	}
 
 	alone := func(s statement, other []statement) bool {
@@ -79,13 +80,13 @@ func (all *statements) add(key, what string, parts ...string) {
 	says := ""
 	for _, part := range parts {
 		needsComma := says != "" && part != "" && !strings.HasSuffix(says, "。")
-		says += textIf(needsComma, "，") + part
+		says += phrase.If(needsComma, "，") + part
 	}
 	*all = append(*all, statement{key: key, what: what, says: says})
 }
 
 func describeBasis(b procedure.Basis) string {
-	return textIf(b.Text != "", b.Text+"〔"+string(b.Tag)+"〕")
+	return phrase.If(b.Text != "", b.Text+"〔"+string(b.Tag)+"〕")
 }
 
 // listStatements describes every setting of the definition in Chinese, each under a key by which Differences
@@ -101,21 +102,21 @@ func (d *Definition) listStatements() []statement {
 	all.add(
 		"4",
 		"发起岗位",
-		joinWords(d.Starts, procedure.Role.Title),
-		textIf(d.Public, "居民"),
-		textIf(len(d.Discreet) > 0, d.DescribeTests(d.Discreet)+"的办件，社区须回避"),
+		phrase.Join(d.Starts, procedure.Role.Title),
+		phrase.If(d.Public, "居民"),
+		phrase.If(len(d.Discreet) > 0, d.DescribeTests(d.Discreet)+"的办件，社区须回避"),
 	)
 
 	all.add("4a", "适用范围", cmp.Or(d.Street, &NamedUnit{Name: "全区"}).Name)
-	all.add("4b", "办件查看范围", textIf(d.Confined, "仅限参与办理的人员"))
+	all.add("4b", "办件查看范围", phrase.If(d.Confined, "仅限参与办理的人员"))
 	all.add("5", "办件标题", d.describeText(d.Title))
-	all.add("6", "涉及的社区", textIf(d.Concerned != "", d.FieldDisplayName(d.Concerned)))
+	all.add("6", "涉及的社区", phrase.If(d.Concerned != "", d.FieldDisplayName(d.Concerned)))
 	all.add("7", "超期上报", d.DescribeWho(d.Above))
 	all.add("8", "可暂停计时的岗位", d.Pauses.Title())
 	d.addReportingStatements(&all)
 	all.add("9", "定期发起", d.describeSchedule())
 	all.add("9a", "批准前可登记的变更", slicex.Map(d.Order, func(l Line) string {
-		return textIf(d.StartsEarly(l), d.DisplayName(l.Name))
+		return phrase.If(d.StartsEarly(l), d.DisplayName(l.Name))
 	})...)
 
 	for _, f := range d.Form {
@@ -127,16 +128,16 @@ func (d *Definition) listStatements() []statement {
 			f.describeType(),
 			f.Level.Title(),
 			f.describeChoices(),
-			textIf(f.Optional, "选填"),
+			phrase.If(f.Optional, "选填"),
 			f.Help,
-			textIf(f.Computed != nil, "自动计算："+d.describeComputed(f)),
-			textIf(f.Most > 0, "上限 "+f.FormatNumber(f.Most)),
-			textIf(f.Within != "", "以"+d.FieldDisplayName(f.Within)+"为限"),
-			textIf(f.Ahead != nil, "提前 "+ahead.Length().String()),
-			textIf(f.At != "", "在"+d.DisplayName(f.At)+"填写"),
-			textIf(len(f.When) > 0, d.DescribeTests(f.When)+"时填写"),
-			textIf(len(f.Only) > 0, "仅"+joinWords(f.Only, d.DisplayName)+"可查看"),
-			textIf(f.Shared != "", "勾选"+d.FieldDisplayName(f.Shared)+"后不再保密"),
+			phrase.If(f.Computed != nil, "自动计算："+d.describeComputed(f)),
+			phrase.If(f.Most > 0, "上限 "+f.FormatNumber(f.Most)),
+			phrase.If(f.Within != "", "以"+d.FieldDisplayName(f.Within)+"为限"),
+			phrase.If(f.Ahead != nil, "提前 "+ahead.Length().String()),
+			phrase.If(f.At != "", "在"+d.DisplayName(f.At)+"填写"),
+			phrase.If(len(f.When) > 0, d.DescribeTests(f.When)+"时填写"),
+			phrase.If(len(f.Only) > 0, "仅"+phrase.Join(f.Only, d.DisplayName)+"可查看"),
+			phrase.If(f.Shared != "", "勾选"+d.FieldDisplayName(f.Shared)+"后不再保密"),
 		)
 		f.addColumnStatements(&all)
 	}
@@ -149,10 +150,10 @@ func (d *Definition) listStatements() []statement {
 			clock.Title,
 			d.describePeriods(clock.Within),
 			describeBasis(clock.Basis),
-			textIf(clock.From != "", "从"+d.FieldDisplayName(clock.From)+"起算"),
-			textIf(clock.Until != "", "截止日期为"+d.FieldDisplayName(clock.Until)),
-			textIf(clock.Late != nil, "超期告知"+d.DescribeWho(late.Who)+"："+late.Why),
-			textIf(clock.Lapses != "", "超期失效："+clock.Lapses),
+			phrase.If(clock.From != "", "从"+d.FieldDisplayName(clock.From)+"起算"),
+			phrase.If(clock.Until != "", "截止日期为"+d.FieldDisplayName(clock.Until)),
+			phrase.If(clock.Late != nil, "超期告知"+d.DescribeWho(late.Who)+"："+late.Why),
+			phrase.If(clock.Lapses != "", "超期失效："+clock.Lapses),
 		)
 	}
 
@@ -185,8 +186,8 @@ func (d *Definition) addLineStatements(all *statements, l Line) {
 			d.describeText(l.Issue.To),
 			d.describeText(l.Issue.Text),
 			d.describeText(l.Issue.Signed),
-			textIf(l.Issue.Applicant, "居民可凭查询码查看"),
-			textIf(len(l.Issue.Encloses) > 0, "附"+joinWords(l.Issue.Encloses, d.FieldDisplayName)),
+			phrase.If(l.Issue.Applicant, "居民可凭查询码查看"),
+			phrase.If(len(l.Issue.Encloses) > 0, "附"+phrase.Join(l.Issue.Encloses, d.FieldDisplayName)),
 		)
 	case l.Every != nil:
 		more("basis", "依据", describeBasis(l.Every.Basis))
@@ -194,14 +195,14 @@ func (d *Definition) addLineStatements(all *statements, l Line) {
 		more(
 			"!fields",
 			"字段",
-			joinWords(l.Enter.Fields, d.FieldDisplayName),
-			textIf(l.Enter.Filer, "发起人"),
-			textIf(l.Enter.Approver, "审批人"),
+			phrase.Join(l.Enter.Fields, d.FieldDisplayName),
+			phrase.If(l.Enter.Filer, "发起人"),
+			phrase.If(l.Enter.Approver, "审批人"),
 		)
 		more("otherwise", "中途结束时的状态", l.Enter.Otherwise)
-		more("!readers", "查看范围", ReadersWords[l.Enter.Readers], joinWords(l.Enter.Posts, procedure.Role.Title))
+		more("!readers", "查看范围", ReadersWords[l.Enter.Readers], phrase.Join(l.Enter.Posts, procedure.Role.Title))
 		more("!key", "合并规则", KeyWords[l.Enter.Key],
-			textIf(l.Enter.KeyField != "", d.FieldDisplayName(l.Enter.KeyField)))
+			phrase.If(l.Enter.KeyField != "", d.FieldDisplayName(l.Enter.KeyField)))
 	case l.Clock != nil:
 		more("why", "事由", l.Clock.Why)
 	case l.Call != nil:
@@ -216,10 +217,10 @@ func (d *Definition) addLineStatements(all *statements, l Line) {
 			s.Does,
 			s.Segment,
 			s.Undated,
-			textIf(s.Corrects, "可修改申请表"),
-			textIf(s.Binding, "不可撤回"),
-			textIf(s.Internal, "不向居民显示"),
-			textIf(s.Above != nil, "超期上报"+d.DescribeWho(*cmp.Or(s.Above, &d.Above))),
+			phrase.If(s.Corrects, "可修改申请表"),
+			phrase.If(s.Binding, "不可撤回"),
+			phrase.If(s.Internal, "不向居民显示"),
+			phrase.If(s.Above != nil, "超期上报"+d.DescribeWho(*cmp.Or(s.Above, &d.Above))),
 		)
 
 		more("basis", "依据", describeBasis(s.Basis))
@@ -231,16 +232,16 @@ func (d *Definition) addLineStatements(all *statements, l Line) {
 				"!"+string(a.Answer)+" ",
 				"答复",
 				answers[i],
-				textIf(a.Means != "", "含义为"+a.Means.Title()),
-				textIf(a.Overrules, "推翻此前的否决意见"),
-				textIf(a.Said != "", "记录为"+a.Said),
-				textIf(a.Opinion, "须填写意见"),
-				textIf(a.Attachment, "须上传附件"),
-				textIf(a.Danger, "红色按钮"),
-				textIf(a.Pays, "已付款，办件不可撤回"),
-				textIf(a.Names != nil, d.describeNaming(*names)),
-				textIf(a.Told, "意见告知居民"),
-				textIf(a.Resident != "", "居民可自行答复："+a.Resident),
+				phrase.If(a.Means != "", "含义为"+a.Means.Title()),
+				phrase.If(a.Overrules, "推翻此前的否决意见"),
+				phrase.If(a.Said != "", "记录为"+a.Said),
+				phrase.If(a.Opinion, "须填写意见"),
+				phrase.If(a.Attachment, "须上传附件"),
+				phrase.If(a.Danger, "红色按钮"),
+				phrase.If(a.Pays, "已付款，办件不可撤回"),
+				phrase.If(a.Names != nil, d.describeNaming(*names)),
+				phrase.If(a.Told, "意见告知居民"),
+				phrase.If(a.Resident != "", "居民可自行答复："+a.Resident),
 			)
 		}
 	}
@@ -274,18 +275,18 @@ func (f Field) describeType() string {
 		details = append(details, "下限 "+f.FormatNumber(f.Least))
 	}
 
-	return TypeWords[f.Type] + textIf(len(details) > 0, "（"+strings.Join(details, "，")+"）")
+	return TypeWords[f.Type] + phrase.If(len(details) > 0, "（"+strings.Join(details, "，")+"）")
 }
 
 func (f Field) describeChoices() string {
-	return joinWords(f.Choices, func(c Choice) string { return c.Title + textIf(c.Group != "", "（"+c.Group+"）") })
+	return phrase.Join(f.Choices, func(c Choice) string { return c.Title + phrase.If(c.Group != "", "（"+c.Group+"）") })
 }
 
 // addColumnStatements adds to all a description of each column of the table f and of their order, for
 // comparing two versions.
 func (f Field) addColumnStatements(all *statements) {
 	key, what := "field "+f.Name, "字段「"+f.Title+"」"
-	all.add(key+"/columns", what+"的列设置", joinWords(f.Columns, func(c Field) string { return c.Title }))
+	all.add(key+"/columns", what+"的列设置", phrase.Join(f.Columns, func(c Field) string { return c.Title }))
 	for _, c := range f.Columns {
 		all.add(
 			key+"/!"+c.Name,
@@ -293,9 +294,9 @@ func (f Field) addColumnStatements(all *statements) {
 			c.Title,
 			c.describeType(),
 			c.describeChoices(),
-			textIf(c.Optional, "选填"),
+			phrase.If(c.Optional, "选填"),
 			c.Help,
-			textIf(c.Most > 0, "上限 "+c.FormatNumber(c.Most)),
+			phrase.If(c.Most > 0, "上限 "+c.FormatNumber(c.Most)),
 		)
 	}
 }

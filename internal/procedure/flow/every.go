@@ -60,11 +60,11 @@ func (d *Definition) compilePeriodRuns(p *procedure.Procedure) {
 func (d *Definition) repetitionOf(stage string) *Line {
 	mayLeave := func(l Line) bool { return !l.WritesOrSends() }
 	around := d.EnclosingLists(stage)
-	if len(around) == 0 || around[len(around)-1].line.Every == nil {
+	if len(around) == 0 || around[len(around)-1].Line.Every == nil {
 		return nil
 	}
 
-	l := around[len(around)-1].line
+	l := around[len(around)-1].Line
 	first, rest := l.Every.Do[0], l.Every.Do[1:]
 	if first.Name != stage || len(first.When) > 0 || slices.ContainsFunc(rest, mayLeave) {
 		return nil
@@ -75,6 +75,6 @@ func (d *Definition) repetitionOf(stage string) *Line {
 // IsPeriodic reports whether l is inside a list that is repeated in each period.
 func (d *Definition) IsPeriodic(l Line) bool {
 	return slices.ContainsFunc(d.EnclosingLists(l.Name), func(outer EnclosingList) bool {
-		return outer.line.Every != nil
+		return outer.Line.Every != nil
 	})
 }

@@ -1,4 +1,4 @@
-package flow
+package flow_test
 
 import (
 	"testing"
@@ -6,11 +6,15 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/checker"
+	"gongzhi/internal/procedure/flow/flowtest"
+	"gongzhi/internal/procedure/flow/library"
 )
 
 func TestPeriodsCountFromTheLatestWholeRunSinceTheirDay(t *testing.T) {
 	t.Parallel()
-	halves := Every{Period: Period{N: 6, Unit: calendar.Month}, Times: 2, From: "signed"}
+	halves := flow.Every{Period: flow.Period{N: 6, Unit: calendar.Month}, Times: 2, From: "signed"}
 	today := calendar.Date{Year: 2027, Month: 3, Day: 1}
 	for signed, first := range map[string]string{
 		"":           "2027-03-01",
@@ -26,7 +30,7 @@ func TestPeriodsCountFromTheLatestWholeRunSinceTheirDay(t *testing.T) {
 
 func TestPeriodsFromAFieldNeedADate(t *testing.T) {
 	t.Parallel()
-	d := Template("pairing")
+	d := library.Template("pairing")
 	d.Line("halves").Every.From = "partner"
-	require.Contains(t, Codes(Check(d).Flaws), "order.every halves")
+	require.Contains(t, flowtest.Codes(checker.Check(d).Flaws), "order.every halves")
 }

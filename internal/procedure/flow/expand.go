@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow/internal/phrase"
 	"gongzhi/internal/slicex"
 	"gongzhi/rules"
 )
@@ -20,9 +21,9 @@ const (
 	SupplySuffix  = "_supply"
 	DroppedSuffix = "_dropped"
 	LapsedSuffix  = "_lapsed"
-	hearingSuffix = "_hearing"
+	HearingSuffix = "_hearing"
 	passedSuffix  = "_passed"
-	letterSuffix  = "_letter"
+	LetterSuffix  = "_letter"
 )
 
 // describePeriodSource returns the basis of the periods of a shorthand. given are those that the definition has set.
@@ -121,7 +122,7 @@ func (d *Definition) expandHearings(list []Line) (out []Line) {
 		if l.Show == nil || l.Show.Hearing == nil {
 			continue
 		}
-		h, name := l.Show.Hearing, l.Name+hearingSuffix
+		h, name := l.Show.Hearing, l.Name+HearingSuffix
 		l.Show.Hearing, l.Show.Objections = nil, name
 		out = append(out, Line{Name: name, Ask: h.newStage(l.Name, segment)})
 		isSamePost := func(stage string) bool { return d.Stage(stage) != nil && EqualJSON(d.Stage(stage).Who, h.Who) }
@@ -179,7 +180,7 @@ func (h *Hearing) newStage(display, segment string) *Stage {
 func (d *Definition) addReader(stage string, is func(Field) bool) {
 	for i, f := range d.Form {
 		if len(f.Only) > 0 && is(f) {
-			d.Form[i].Only = appendMissing(f.Only, stage)
+			d.Form[i].Only = slicex.AppendMissing(f.Only, stage)
 		}
 	}
 }
@@ -221,7 +222,7 @@ func (d *Definition) expandSupplements() {
 			return EqualJSON(o.Ask.Answers, supply.Ask.Answers) && EqualJSON(o.Ask.Within, supply.Ask.Within) &&
 				EqualJSON(o.Ask.Who, supply.Ask.Who)
 		}
-		if findFirst(added, isAlike) == nil {
+		if slicex.Locate(added, isAlike) == nil {
 			added = append(added, supply)
 			d.addReader(supply.Name, func(Field) bool { return true }) // it submits the whole form
 		}
@@ -234,7 +235,7 @@ func (d *Definition) expandSupplements() {
 			Opinion:   true,
 			Told:      d.Public,
 			SkipsForm: d.SubmitsForm(*l),
-			Then:      findFirst(added, isAlike).Name,
+			Then:      slicex.Locate(added, isAlike).Name,
 		}
 
 		l.Ask.Supplement, l.Ask.Answers = nil, slices.Insert(l.Ask.Answers, min(1, len(l.Ask.Answers)), ask)
@@ -265,7 +266,7 @@ func (d *Definition) findResumption(asking Line) string {
 
 	own := LineIndex(d.Order, asking.Name)
 	if outer := d.EnclosingLists(asking.Name); len(outer) > 0 {
-		own = LineIndex(d.Order, outer[0].line.Name)
+		own = LineIndex(d.Order, outer[0].Line.Name)
 	}
 	if own < 0 { // a draft whose lines have no names yet
 		return asking.Name
@@ -303,7 +304,7 @@ func (d *Definition) newSupplyLine(asking Line, then, first string) Line {
 		Said:     "已补正",
 		Means:    MeansDone,
 		Then:     then,
-		Resident: textIf(d.Public, "提交补正"),
+		Resident: phrase.If(d.Public, "提交补正"),
 	}
 
 	drop := Answer{
@@ -383,14 +384,14 @@ func (d *Definition) expandLetters() {
 		for _, l := range list {
 			if issue := d.closingIssue(l.End); issue != nil {
 				l.End.Letter, ends = nil, append(ends, l.Name)
-				out = append(out, Line{Name: l.Name + letterSuffix, When: l.When, Issue: issue})
+				out = append(out, Line{Name: l.Name + LetterSuffix, When: l.When, Issue: issue})
 			}
 			out = append(out, l)
 		}
 		return out
 	})
 
-	redirect := func(to *string) { *to += textIf(slices.Contains(ends, *to), letterSuffix) }
+	redirect := func(to *string) { *to += phrase.If(slices.Contains(ends, *to), LetterSuffix) }
 	for _, l := range d.Lines() {
 		redirect(&l.Go)
 		if l.Ask == nil {
@@ -410,14 +411,14 @@ func (d *Definition) closingIssue(end *End) *Issue {
 		return nil
 	}
 
-	title, signed := "办理结果通知书", variableFor(CaseApprover)
+	title, signed := "办理结果通知书", VariableFor(CaseApprover)
 	means := MeansDone
 	if end.State == procedure.Completed {
 		means = MeansConsent
 	}
 	matter := d.Name
 	if d.Public { // the letter is addressed to 申请人, so only the title says whom it is about
-		matter = variableFor(CaseTitle)
+		matter = VariableFor(CaseTitle)
 	}
 	text := "您于{case.filed}提交的「" + matter + "」（编号 {case.number}），"
 	if end.TurnsDown() {
@@ -425,16 +426,16 @@ func (d *Definition) closingIssue(end *End) *Issue {
 			procedure.Rejected: "不予批准",
 			procedure.Refused:  "不予受理",
 		}[end.State]
-		title, signed = result+"告知书", variableFor(CaseRefuser)
+		title, signed = result+"告知书", VariableFor(CaseRefuser)
 		means = MeansRefusal
-		text += "{case.refuser}决定" + result + "。\n理由：{case.reason}" + textIf(d.Public, "\n{case.appeal}")
+		text += "{case.refuser}决定" + result + "。\n理由：{case.reason}" + phrase.If(d.Public, "\n{case.appeal}")
 	} else {
 		text += "办理结果如下：\n" + procedure.FullStop(end.Text)
 	}
 
 	own, to := end.Letter, "申请人"
 	if !d.Public && d.Schedule == nil {
-		to = variableFor(CaseFiler)
+		to = VariableFor(CaseFiler)
 	}
 
 	return &Issue{

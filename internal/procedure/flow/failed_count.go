@@ -3,6 +3,8 @@ package flow
 import (
 	"fmt"
 	"strings"
+
+	"gongzhi/internal/procedure/flow/internal/phrase"
 )
 
 // ExplainFailedCount explains in Chinese, with the numbers, that the jump step l is taken because a required share was
@@ -26,7 +28,7 @@ func (d *Definition) ExplainFailedCount(l Line, values Values) string {
 		}
 		reasons = append(reasons, fmt.Sprintf("「%s」为 %s，%s「%s」%s%s",
 			part.Title, part.FormatNumber(n), verb, whole.Title, whole.FormatNumber(of),
-			textIf(t.Share.Num != t.Share.Den, fmt.Sprintf(" 的 %d/%d", t.Share.Num, t.Share.Den))))
+			phrase.If(t.Share.Num != t.Share.Den, fmt.Sprintf(" 的 %d/%d", t.Share.Num, t.Share.Den))))
 	}
 	return strings.Join(reasons, "；")
 }

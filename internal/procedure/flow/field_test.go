@@ -1,4 +1,4 @@
-package flow
+package flow_test
 
 import (
 	"encoding/json"
@@ -11,6 +11,12 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/finance"
+	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/checker"
+	"gongzhi/internal/procedure/flow/flowtest"
+	"gongzhi/internal/procedure/flow/library"
+	"gongzhi/internal/procedure/flow/yamlfile"
+	"gongzhi/internal/slicex"
 	"gongzhi/rules/identity"
 )
 
@@ -21,27 +27,40 @@ const (
 
 type object = map[string]any
 
-func household() *Definition {
-	d := Undeclared(Template("simple"))
+func household() *flow.Definition {
+	d := flowtest.Undeclared(library.Template("simple"))
 	d.Form = append(
 		d.Form,
-		Field{Name: "card", Title: "身份证号码", Type: procedure.FieldID, Only: []string{"review"}},
-		Field{Name: "area", Title: "面积", Type: procedure.FieldNumber, Places: 2, Unit: "平方米", Least: 100, Most: 50_000},
-		Field{
+		flow.Field{Name: "card", Title: "身份证号码", Type: procedure.FieldID, Only: []string{"review"}},
+		flow.Field{
+			Name:   "area",
+			Title:  "面积",
+			Type:   procedure.FieldNumber,
+			Places: 2,
+			Unit:   "平方米",
+			Least:  100,
+			Most:   50_000,
+		},
+		flow.Field{
 			Name:    "needs",
 			Title:   "困难",
 			Type:    procedure.FieldChoices,
 			Most:    2,
-			Choices: []Choice{{"重病", "健康"}, {"残疾", "健康"}, {"失业", ""}},
+			Choices: []flow.Choice{{"重病", "健康"}, {"残疾", "健康"}, {"失业", ""}},
 		},
-		Field{Name: "illness", Title: "病种", Type: procedure.FieldText, When: []Test{{Of: "needs", Is: []string{"重病"}}}},
-		Field{
+		flow.Field{
+			Name:  "illness",
+			Title: "病种",
+			Type:  procedure.FieldText,
+			When:  []flow.Test{{Of: "needs", Is: []string{"重病"}}},
+		},
+		flow.Field{
 			Name:  "members",
 			Title: "家庭成员",
 			Type:  procedure.FieldRows,
 			Most:  3,
 			Only:  []string{"review"},
-			Columns: []Field{
+			Columns: []flow.Field{
 				{Name: "matter", Title: "姓名", Type: procedure.FieldText},
 				{Name: "card", Title: "号码", Type: procedure.FieldID, Optional: true},
 				{Name: "income", Title: "月收入", Type: procedure.FieldMoney},
@@ -71,16 +90,23 @@ func householdForm(changes object) []byte {
 	return raw
 }
 
-func publishedHousehold(t testing.TB) *Published {
-	require.Empty(t, Check(household()).Flaws)
-	p, err := Publish(household().Text(), "XW", "xw-own", 1)
+func publishedHousehold(t testing.TB) *flow.Published {
+	require.Empty(t, checker.Check(household()).Flaws)
+	p, err := flow.Publish(household().Text(), "XW", "xw-own", 1)
 	require.NoError(t, err)
 	return p
 }
 
 func TestTheIntakeNamesWhatIsWrongWithAField(t *testing.T) {
 	t.Parallel()
-	in, one := publishedHousehold(t).Intake(SampleDistrict{}), object{"matter": "甲", "card": cardX, "income": 1}
+	in, one := publishedHousehold(
+		t,
+	).Intake(flowtest.SampleDistrict{}),
+		object{
+			"matter": "甲",
+			"card":   cardX,
+			"income": 1,
+		}
 	for want, changes := range map[string]object{
 		"": nil,
 		"card 「身份证号码」校验未通过":            {"card": "110105194912310021"},
@@ -90,7 +116,7 @@ func TestTheIntakeNamesWhatIsWrongWithAField(t *testing.T) {
 		"card 「身份证号码」有隐去的数位":           {"card": "110105********002X"},
 		"card 「身份证号码」第 7 至 14 位不是出生日期": {"card": "11010519490230002X"},
 		"card 「身份证号码」中的出生日期晚于今天": {
-			"card": identity.NewCard("110105", calendar.DateOf(Friday).AddDays(1), 1),
+			"card": identity.NewCard("110105", calendar.DateOf(flowtest.Friday).AddDays(1), 1),
 		},
 		"area 「面积」不得少于 1.00 平方米":            {"area": 99},
 		"area 「面积」应在 1.00 平方米 至 500.00 平方米": {"area": 50_001},
@@ -107,9 +133,9 @@ func TestTheIntakeNamesWhatIsWrongWithAField(t *testing.T) {
 			"members": []object{one, {"matter": "乙", "card": typedCard, "income": 0}},
 		},
 	} {
-		check, err := in.Check(t.Context(), householdForm(changes), procedure.Filer{}, Friday)
+		check, err := in.Check(t.Context(), householdForm(changes), procedure.Filer{}, flowtest.Friday)
 		require.NoError(t, err, want)
-		require.Len(t, check.Findings, countTrue(want != ""), want)
+		require.Len(t, check.Findings, slicex.CountTrue(want != ""), want)
 		for _, f := range check.Findings {
 			require.Contains(t, f.Field+" "+f.Message, want)
 		}
@@ -121,8 +147,8 @@ func TestTheIntakeNamesWhatIsWrongWithAField(t *testing.T) {
 		{"members": []object{{"other": 1}}},
 		{"members": []object{{"income": "1"}}},
 	} {
-		_, err := in.Check(t.Context(), householdForm(changes), procedure.Filer{}, Friday)
-		require.Equal(t, errMalformed.Code, procedure.AsError(err).Code, changes)
+		_, err := in.Check(t.Context(), householdForm(changes), procedure.Filer{}, flowtest.Friday)
+		require.Equal(t, flow.ErrMalformed.Code, procedure.AsError(err).Code, changes)
 	}
 }
 
@@ -139,92 +165,108 @@ func TestAFormIsStoredInOneSpellingAndReadsAsText(t *testing.T) {
 	require.Empty(t, w.Refused)
 	require.False(t, w.Changed)
 
-	r, err := FormIntake{Reads: SampleDistrict{}, Published: p}.ReadForm(t.Context(),
-		p.Procedure.Normalized(householdForm(object{"needs": []string{"残疾", "失业"}})), procedure.Filer{}, Friday)
+	r, err := flow.FormIntake{Reads: flowtest.SampleDistrict{}, Published: p}.ReadForm(
+		t.Context(),
+		p.Procedure.Normalized(
+			householdForm(object{"needs": []string{"残疾", "失业"}}),
+		),
+		procedure.Filer{},
+		flowtest.Friday,
+	)
 	require.NoError(t, err)
 	require.Equal(t, "86.50 平方米 残疾、失业\n1. 姓名：甲；号码："+cardX+"；月收入：1,200.50 元\n2. 姓名：乙；月收入：0.00 元",
 		r.Values.Fill("{area} {needs}\n{members}"))
 	require.EqualValues(t, 120_050, r.Values.Get("members").Sum("income"))
-	require.True(t, r.Values.Hold([]Test{
+	require.True(t, r.Values.Hold([]flow.Test{
 		{Of: "needs", Is: []string{"健康"}},
 		{Of: "needs", Is: []string{"失业"}},
-		Not(Test{Of: "needs", Is: []string{"重病"}}),
+		flowtest.Not(flow.Test{Of: "needs", Is: []string{"重病"}}),
 	}))
-	require.Equal(t, "「面积」达到 86.50 平方米并且「困难」不含重病、残疾",
-		p.Definition.DescribeTests([]Test{Reaches("area", 8650), Not(Test{Of: "needs", Is: []string{"重病", "残疾"}})}))
+	require.Equal(
+		t,
+		"「面积」达到 86.50 平方米并且「困难」不含重病、残疾",
+		p.Definition.DescribeTests(
+			[]flow.Test{flowtest.Reaches("area", 8650), flowtest.Not(flow.Test{Of: "needs", Is: []string{"重病", "残疾"}})},
+		),
+	)
 }
 
 func TestTheCheckerRefusesFieldsThatCannotWork(t *testing.T) {
 	t.Parallel()
-	used := Field{Name: "used", Title: "已用", Type: procedure.FieldNumber, Places: 2, Within: "area"}
-	for want, change := range map[string]func(d *Definition){
-		"小数最多 4 位":      func(d *Definition) { d.Field("area").Places, d.Field("used").Within = 5, "" },
-		"仅数字字段可设置":      func(d *Definition) { d.Field("illness").Unit = "个" },
-		"不得大于上限 500.00": func(d *Definition) { d.Field("area").Least = 50_001 },
-		"仅有 3 个选项":      func(d *Definition) { d.Field("needs").Least, d.Field("needs").Most = 4, 0 },
-		"两者的小数位数须一致":    func(d *Definition) { d.Field("used").Places = 1 },
-		"本字段无法通过校验":     func(d *Definition) { d.Field("used").Least = 101 },
-		"须保密":           func(d *Definition) { d.Field("card").Only = nil },
-		"的表格须保密":        func(d *Definition) { d.Field("members").Only = nil },
-		"须有 1 至 12 列":   func(d *Definition) { d.Field("members").Columns = nil },
-		"「姓名」列：列的类型仅限":  func(d *Definition) { d.Field("members").Columns[0].Type = procedure.FieldRows },
-		"请在表格字段上统一设置":   func(d *Definition) { d.Field("members").Columns[0].At = "review" },
-		"代码 card 重复":    func(d *Definition) { d.Field("members").Columns[0].Name = "card" },
-		"填写条件仅可引用排序在前的必填单选、多选或勾选字段": func(d *Definition) { d.Field("illness").When[0].Not = true },
-		"本字段为保密字段": func(d *Definition) { d.Line("done").End.Text = "{members}" },
-		"小数位数须一致": func(d *Definition) {
-			share := &Share{Of: "area"}
+	used := flow.Field{Name: "used", Title: "已用", Type: procedure.FieldNumber, Places: 2, Within: "area"}
+	for want, change := range map[string]func(d *flow.Definition){
+		"小数最多 4 位":      func(d *flow.Definition) { d.Field("area").Places, d.Field("used").Within = 5, "" },
+		"仅数字字段可设置":      func(d *flow.Definition) { d.Field("illness").Unit = "个" },
+		"不得大于上限 500.00": func(d *flow.Definition) { d.Field("area").Least = 50_001 },
+		"仅有 3 个选项":      func(d *flow.Definition) { d.Field("needs").Least, d.Field("needs").Most = 4, 0 },
+		"两者的小数位数须一致":    func(d *flow.Definition) { d.Field("used").Places = 1 },
+		"本字段无法通过校验":     func(d *flow.Definition) { d.Field("used").Least = 101 },
+		"须保密":           func(d *flow.Definition) { d.Field("card").Only = nil },
+		"的表格须保密":        func(d *flow.Definition) { d.Field("members").Only = nil },
+		"须有 1 至 12 列":   func(d *flow.Definition) { d.Field("members").Columns = nil },
+		"「姓名」列：列的类型仅限":  func(d *flow.Definition) { d.Field("members").Columns[0].Type = procedure.FieldRows },
+		"请在表格字段上统一设置":   func(d *flow.Definition) { d.Field("members").Columns[0].At = "review" },
+		"代码 card 重复":    func(d *flow.Definition) { d.Field("members").Columns[0].Name = "card" },
+		"填写条件仅可引用排序在前的必填单选、多选或勾选字段": func(d *flow.Definition) { d.Field("illness").When[0].Not = true },
+		"本字段为保密字段": func(d *flow.Definition) { d.Line("done").End.Text = "{members}" },
+		"小数位数须一致": func(d *flow.Definition) {
+			share := &flow.Share{Of: "area"}
 			share.Num, share.Den = 1, 2
 			d.Field("used").Places, d.Field("used").Within = 0, ""
-			AskIf(d, "x", Test{Of: "used", Share: share})
+			flowtest.AskIf(d, "x", flow.Test{Of: "used", Share: share})
 		},
 	} {
 		d := household()
 		d.Form = append(d.Form, used)
 		change(d)
-		flaws := Check(d).Flaws
+		flaws := checker.Check(d).Flaws
 		require.Len(t, flaws, 1, want)
 		require.Contains(t, flaws[0].Message, want)
 	}
 
-	require.Equal(t, []string{"order.unreachable x"},
-		Codes(Check(AskIf(household(), "x", Not(Reaches("area", 100)))).Flaws))
-	require.Empty(t, Check(AskIf(household(), "x", Not(Reaches("area", 101)))).Flaws)
+	require.Equal(
+		t,
+		[]string{"order.unreachable x"},
+		flowtest.Codes(
+			checker.Check(flowtest.AskIf(household(), "x", flowtest.Not(flowtest.Reaches("area", 100)))).Flaws,
+		),
+	)
+	require.Empty(t, checker.Check(flowtest.AskIf(household(), "x", flowtest.Not(flowtest.Reaches("area", 101)))).Flaws)
 }
 
 func TestManyOptionsWithAFieldEachAreChecked(t *testing.T) {
 	t.Parallel()
-	d := WithFields(Field{Name: "needs", Type: procedure.FieldChoices})
+	d := flowtest.WithFields(flow.Field{Name: "needs", Type: procedure.FieldChoices})
 	for i := range 40 {
 		title := fmt.Sprint("o", i)
-		d.Field("needs").Choices = append(d.Field("needs").Choices, Choice{Title: title})
-		d.Form = append(d.Form, Field{
+		d.Field("needs").Choices = append(d.Field("needs").Choices, flow.Choice{Title: title})
+		d.Form = append(d.Form, flow.Field{
 			Name:  title,
 			Title: title,
 			Type:  procedure.FieldText,
-			When:  []Test{{Of: "needs", Is: []string{title}}},
+			When:  []flow.Test{{Of: "needs", Is: []string{title}}},
 		})
 	}
 
-	AskIf(d, "both", Test{Of: "needs", Is: []string{"o1"}}, Test{Of: "needs", Is: []string{"o39"}})
-	require.Empty(t, Check(d).Flaws)
+	flowtest.AskIf(d, "both", flow.Test{Of: "needs", Is: []string{"o1"}}, flow.Test{Of: "needs", Is: []string{"o39"}})
+	require.Empty(t, checker.Check(d).Flaws)
 	d.Field("needs").Most = 1
-	require.Equal(t, []string{"order.unreachable both"}, Codes(Check(d).Flaws))
+	require.Equal(t, []string{"order.unreachable both"}, flowtest.Codes(checker.Check(d).Flaws))
 }
 
 func TestAChangedColumnIsListed(t *testing.T) {
 	t.Parallel()
 	d := household()
 	d.Field("members").Columns[2].Optional = true
-	require.Equal(t, []Difference{{What: "字段「家庭成员」的「月收入」列", Before: "月收入，金额", After: "月收入，金额，选填"}},
-		Differences(household(), d))
+	require.Equal(t, []flow.Difference{{What: "字段「家庭成员」的「月收入」列", Before: "月收入，金额", After: "月收入，金额，选填"}},
+		flow.Differences(household(), d))
 }
 
 func TestAFileWritesDecimalsAsIntegers(t *testing.T) {
 	t.Parallel()
 	const file = "form:\n- {name: r, title: 户, type: 表格, columns: [{name: a, title: 钱, type: 金额}]}\n" +
 		"- {name: a, title: 面积, type: 整数, places: 2}\norder:\n- {go: x, when: [{of: a, at_least: 86.5}]}\n"
-	_, err := Read([]byte(file))
+	_, err := yamlfile.Read([]byte(file))
 	require.ErrorContains(t, err, "86.50 应填写为 8650")
 }
 
@@ -240,7 +282,8 @@ func FuzzHousehold(f *testing.F) {
 		}
 		form := householdForm(object{"card": card, "members": json.RawMessage(rows)})
 		passes := func(form []byte) bool {
-			check, err := p.Intake(SampleDistrict{}).Check(t.Context(), form, procedure.Filer{}, Friday)
+			check, err := p.Intake(flowtest.SampleDistrict{}).
+				Check(t.Context(), form, procedure.Filer{}, flowtest.Friday)
 			return err == nil && len(check.Findings) == 0
 		}
 		if passes(form) {
@@ -251,21 +294,21 @@ func FuzzHousehold(f *testing.F) {
 
 func TestAnAmountChoosesItsApprovals(t *testing.T) {
 	t.Parallel()
-	d := Template("claim").Expand()
-	require.Equal(t, []string{"deputy_approves"}, d.stagesForAmount([]byte(`{"total":200000}`), nil))
-	require.Equal(t, []string{"chief_approves"}, d.stagesForAmount([]byte(`{"total":200001}`), nil))
+	d := library.Template("claim").Expand()
+	require.Equal(t, []string{"deputy_approves"}, d.StagesForAmount([]byte(`{"total":200000}`), nil))
+	require.Equal(t, []string{"chief_approves"}, d.StagesForAmount([]byte(`{"total":200001}`), nil))
 }
 
 func TestADefinitionSaysWhereItsInvoicesAre(t *testing.T) {
 	t.Parallel()
-	d := Template("claim")
-	require.Equal(t, []finance.InvoiceField{{Table: "receipts", Number: "number", Code: "code"}}, d.invoiceFields())
+	d := library.Template("claim")
+	require.Equal(t, []finance.InvoiceField{{Table: "receipts", Number: "number", Code: "code"}}, d.InvoiceFields())
 
-	earlier := TemplateOfFormat10("claim")
-	require.Equal(t, []finance.InvoiceField{{Table: "receipts", Number: "number"}}, earlier.invoiceFields())
-	earlier.Format = Format
-	require.Empty(t, earlier.invoiceFields(), "today's format declares them")
-	earlier = TemplateOfFormat10("claim")
+	earlier := flowtest.TemplateOfFormat10("claim")
+	require.Equal(t, []finance.InvoiceField{{Table: "receipts", Number: "number"}}, earlier.InvoiceFields())
+	earlier.Format = flow.Format
+	require.Empty(t, earlier.InvoiceFields(), "today's format declares them")
+	earlier = flowtest.TemplateOfFormat10("claim")
 	earlier.Stage("pay").Answers = nil
-	require.Empty(t, earlier.invoiceFields(), "it pays nothing")
+	require.Empty(t, earlier.InvoiceFields(), "it pays nothing")
 }

@@ -12,6 +12,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/finance"
+	"gongzhi/internal/procedure/flow/internal/phrase"
 	"gongzhi/internal/procedure/flow/solver"
 	"gongzhi/internal/slicex"
 	"gongzhi/rules"
@@ -41,7 +42,7 @@ func (v Value) Born() (calendar.Date, bool) {
 
 // Column returns the column of the table f that has the given name, or nil.
 func (f Field) Column(name string) *Field {
-	return findFirst(f.Columns, func(c Field) bool { return c.Name == name })
+	return slicex.Locate(f.Columns, func(c Field) bool { return c.Name == name })
 }
 
 // Scale returns the integer that stands for 1 in the field: 100 with two decimal places.
@@ -77,7 +78,7 @@ func (f Field) toRegisterColumn() procedure.Column {
 
 // ValueOfChoices returns the value of f in which these choices are ticked.
 func (f Field) ValueOfChoices(choices []Choice) Value {
-	return Value{Name: f.Name, Is: joinWords(choices, func(c Choice) string { return c.Title }), Chosen: choices}
+	return Value{Name: f.Name, Is: phrase.Join(choices, func(c Choice) string { return c.Title }), Chosen: choices}
 }
 
 func (f Field) parseChoices(raw json.RawMessage) (Value, error) {
@@ -112,7 +113,7 @@ func (f Field) parseRows(raw json.RawMessage) (Value, error) {
 			if err != nil {
 				return Value{Name: f.Name}, err
 			}
-			known += countTrue(row[column.Name] != nil)
+			known += slicex.CountTrue(row[column.Name] != nil)
 			if cell.Is != "" {
 				cells, filled = append(cells, cell), i+1
 			}

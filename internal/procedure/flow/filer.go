@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow/internal/phrase"
 	"gongzhi/internal/slicex"
 )
 
@@ -123,8 +124,8 @@ func (d *Definition) TestedFilers() (posts []procedure.Role) {
 }
 
 func (d *Definition) describeLeaders(leaders []Leader) string {
-	describe := func(l Leader) string { return l.Person.Name + "分管" + joinWords(l.Posts, d.PostTitle) }
-	return textIf(len(leaders) > 0, "〔"+joinWords(leaders, describe)+"〕")
+	describe := func(l Leader) string { return l.Person.Name + "分管" + phrase.Join(l.Posts, d.PostTitle) }
+	return phrase.If(len(leaders) > 0, "〔"+phrase.Join(leaders, describe)+"〕")
 }
 
 // StreetCode returns the code of the only street that offers the procedure, or "".

@@ -439,7 +439,7 @@ func (d *Definition) Line(name string) *Line {
 	return FindLine(d.Order, func(l *Line) bool { return l.Name == name })
 }
 
-// FindLine returns the first line of flattenLines(list) that matches, or nil, without making that list.
+// FindLine returns the first line of FlattenLines(list) that matches, or nil, without making that list.
 func FindLine(list []Line, matches func(*Line) bool) *Line {
 	for i := range list {
 		line := &list[i]
@@ -482,7 +482,7 @@ func (d *Definition) Field(name string) *Field {
 
 // Clock returns the clock with the given name, or nil.
 func (d *Definition) Clock(name string) *Clock {
-	return findFirst(d.Clocks, func(clock Clock) bool { return clock.Name == name })
+	return slicex.Locate(d.Clocks, func(clock Clock) bool { return clock.Name == name })
 }
 
 // Answer returns the answer with the given code, or nil.

@@ -6,7 +6,7 @@ import (
 )
 
 // Before format 11, a letter does not declare whether it grants or refuses the application. This file guesses that from
-// its wording and its position. Running cases depend on these rules, and on readDecision.
+// its wording and its position. Running cases depend on these rules, and on ReadDecision.
 
 // interimPattern matches a letter that confirms a receipt, invites, asks for something or tells of the progress.
 var interimPattern = regexp.MustCompile(
@@ -22,7 +22,7 @@ const MayGrant Meaning = "may grant"
 // HasUndeclaredLetter reports whether l issues a letter that does not declare its meaning.
 func (l *Line) HasUndeclaredLetter() bool { return l.Issue != nil && l.Issue.Means == "" }
 
-// GuessAnnouncement returns the decision that the letter of l seems to announce, mayGrant, or "".
+// GuessAnnouncement returns the decision that the letter of l seems to announce, MayGrant, or "".
 func (d *Definition) GuessAnnouncement(l Line) Meaning {
 	if worded := ReadDecision(l.Issue.Title, l.Issue.Text); worded != "" {
 		return worded

@@ -1,4 +1,4 @@
-package flow
+package flow_test
 
 import (
 	"testing"
@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
 )
 
 func TestAChoiceIsPassedToALinkedCaseByItsFormerTitle(t *testing.T) {
@@ -13,6 +14,6 @@ func TestAChoiceIsPassedToALinkedCaseByItsFormerTitle(t *testing.T) {
 	child := procedure.Procedure{Schema: []byte(
 		`{"properties":{"proposer":{"oneOf":[{"const":"owners_committee","title":"业委会或物管会"}]}}}`,
 	)}
-	require.JSONEq(t, `"owners_committee"`, string(ToChildValue(child, "proposer", []byte(`"业委会或者物管会"`))))
-	require.JSONEq(t, `"不用报送"`, string(ToChildValue(child, "proposer", []byte(`"不用报送"`))))
+	require.JSONEq(t, `"owners_committee"`, string(flow.ToChildValue(child, "proposer", []byte(`"业委会或者物管会"`))))
+	require.JSONEq(t, `"不用报送"`, string(flow.ToChildValue(child, "proposer", []byte(`"不用报送"`))))
 }

@@ -5,6 +5,8 @@ import (
 	"slices"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow/internal/phrase"
+	"gongzhi/internal/slicex"
 )
 
 // A letter may grant an application that a later stage refuses. This file finds such letters, and withdraws them.
@@ -36,7 +38,7 @@ func (d *Definition) Grants(l Line) bool {
 // text of the end replaces that opinion if the letter goes to the applicant or the refusing stage is internal.
 func (d *Definition) VoidingLetter(grant procedure.IssuedLetter, end Line, values Values) procedure.IssuedLetter {
 	const title = "case.voided"
-	reason := variableFor(CaseReason)
+	reason := VariableFor(CaseReason)
 	refuser := d.findDeciders(end, values).refuser
 	if refuser != "" && (grant.Applicant || d.Stage(refuser).Internal) && !d.AnswerOf(values.Get(refuser)).Told {
 		reason = end.End.Text
@@ -44,10 +46,10 @@ func (d *Definition) VoidingLetter(grant procedure.IssuedLetter, end Line, value
 
 	issue := Issue{
 		Title:     "撤销{" + title + "}的通知",
-		Signed:    variableFor(CaseRefuser),
+		Signed:    VariableFor(CaseRefuser),
 		Applicant: grant.Applicant,
 		Text: "本办件最终未获通过，此前出具的《{" + title + "}》予以撤销，自即日起不再有效。\n理由：" + reason +
-			textIf(d.Public, "\n{case.appeal}"),
+			phrase.If(d.Public, "\n{case.appeal}"),
 	}
 
 	letter := d.Letter(Line{Name: end.Name, Issue: &issue}, values.With(Value{Name: title, Is: grant.Title}))
@@ -57,7 +59,7 @@ func (d *Definition) VoidingLetter(grant procedure.IssuedLetter, end Line, value
 	letter.Withdraws = true
 	for _, name := range VariablesIn(grant.To) {
 		letter.Values[name] = cmp.Or(letter.Values[name], grant.Values[name])
-		letter.Private = appendMissing(letter.Private, textIf(slices.Contains(grant.Private, name), name))
+		letter.Private = slicex.AppendMissing(letter.Private, phrase.If(slices.Contains(grant.Private, name), name))
 	}
 
 	return letter

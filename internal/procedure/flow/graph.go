@@ -7,7 +7,9 @@ import (
 	"strings"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow/internal/phrase"
 	chart "gongzhi/internal/procedure/graph"
+	"gongzhi/internal/slicex"
 )
 
 // This file turns a definition into the flowchart that users see. Each step of the definition (a Line) becomes a node,
@@ -163,7 +165,7 @@ func reachFrom(id string, edges []procedure.GraphEdge) []string {
 	for i := 0; i < len(reached); i++ {
 		for _, e := range edges {
 			if e.From == reached[i] {
-				reached = appendMissing(reached, e.To)
+				reached = slicex.AppendMissing(reached, e.To)
 			}
 		}
 	}
@@ -269,7 +271,7 @@ func (c *graphBuilder) describeStep(l Line) procedure.GraphStep {
 		s.Kind = procedure.StepTask
 		s.Title = l.Ask.Title
 		s.Stages = []string{l.Name}
-		s.Who, phase = cmp.Or(l.Ask.System, joinWords(l.Ask.Starters(), d.describePost)), l.Ask.phase()
+		s.Who, phase = cmp.Or(l.Ask.System, phrase.Join(l.Ask.Starters(), d.describePost)), l.Ask.phase()
 	case l.Open != nil:
 		s.Title, s.Waits = l.Open.Name(), []string{procedure.WaitChild}
 		s.Stages = []string{l.Name + procedure.ChildStartSuffix, l.Name + procedure.ChildFailedSuffix}
@@ -342,7 +344,7 @@ func (d *Definition) describePost(w Who) string {
 // that goes back from a detour leads to every stage that makes this detour. Label is what the edge says.
 func (d *Definition) exitsOf(l Line) (all []Answer) {
 	for _, a := range l.Ask.Answers {
-		a.Label = textIf(len(l.Ask.Answers) > 1 && a.Then != l.Name, a.summary())
+		a.Label = phrase.If(len(l.Ask.Answers) > 1 && a.Then != l.Name, a.summary())
 		if a.Then != Back {
 			all = append(all, a)
 			continue
@@ -370,7 +372,7 @@ func (c *graphBuilder) addLanes(l Line, after string, branch func(to string)) {
 	lists := l.Lists()
 	if c.group == "" && len(lists) > 1 &&
 		!slices.ContainsFunc(lists, func(list []Line) bool { return !isSingleStage(list) }) {
-		c.phase = (*findFirst(lists[0], func(l Line) bool { return l.Ask != nil })).Ask.phase()
+		c.phase = (*slicex.Locate(lists[0], func(l Line) bool { return l.Ask != nil })).Ask.phase()
 		c.group = l.Name
 		defer func() { c.group = "" }()
 	}
@@ -415,9 +417,9 @@ func (d *Definition) lineAfterObjections(display Line, next string) string {
 	if next != display.ObjectionStage() {
 		return next
 	}
-	g := &ControlGraph{d: d, after: map[string]string{}}
+	g := &ControlGraph{d: d, After: map[string]string{}}
 	g.linkSuccessors(d.Order, "")
-	return g.after[next]
+	return g.After[next]
 }
 
 // mayBe returns the condition that tests can come out as wanted in a case, or nil if they read more than the

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow/internal/phrase"
 	chart "gongzhi/internal/procedure/graph"
 	"gongzhi/internal/slicex"
 )
@@ -50,7 +51,7 @@ func (c *graphBuilder) branch() {
 // do not, and neither does a line that is not drawn and only passes the case on.
 func (c *graphBuilder) forkOf(name string) *Line {
 	l := c.d.Line(name)
-	s := findFirst(c.steps, func(s procedure.GraphStep) bool { return s.ID == name })
+	s := slicex.Locate(c.steps, func(s procedure.GraphStep) bool { return s.ID == name })
 	if l == nil || s == nil || len(l.When) == 0 {
 		return nil
 	}
@@ -145,7 +146,7 @@ func (c *graphBuilder) enter(p passage) (arrival string) {
 	if c.g.Step(p.edge.To) != nil {
 		p.edge.Label = cmp.Or(p.edge.Label, p.words)
 		chart.AddEdge(c.g, p.edge)
-		merged := findFirst(c.g.Edges, func(e procedure.GraphEdge) bool {
+		merged := slicex.Locate(c.g.Edges, func(e procedure.GraphEdge) bool {
 			return e.From == p.edge.From && e.To == p.edge.To
 		})
 		// If the merged edge's label lacks this condition, it ends with 等 ("etc.").
@@ -184,7 +185,7 @@ func (c *graphBuilder) alignAlternatives() {
 		}
 		if before != nil && c.forkOf(l.Name) != nil &&
 			len(c.d.samplePassage(c.d.assume(c.leave(procedure.GraphEdge{From: before.Name}), l.When, true))) == 0 {
-			approval := textIf(slices.ContainsFunc(l.Ask.Answers, Answer.Agrees), "按条件审批")
+			approval := phrase.If(slices.ContainsFunc(l.Ask.Answers, Answer.Agrees), "按条件审批")
 			common := cmp.Or(aligned[before.Name], before.Ask.Segment, l.Ask.Segment, approval, "按条件办理")
 			aligned[before.Name], aligned[l.Name] = common, cmp.Or(l.Ask.Segment, common)
 			moved[before.Ask.phase()] = common

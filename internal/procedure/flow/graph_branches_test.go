@@ -1,4 +1,4 @@
-package flow
+package flow_test
 
 import (
 	"fmt"
@@ -10,6 +10,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/library"
+	"gongzhi/internal/procedure/flow/yamlfile"
 )
 
 // waysOf returns the edges of g that lead forward and not to the step no, as from>to and their label.
@@ -22,83 +25,88 @@ func waysOf(g *procedure.Graph) (ways []string) {
 	return ways
 }
 
-func stageWhen(name string, when ...Test) Line {
-	return Line{
+func stageWhen(name string, when ...flow.Test) flow.Line {
+	return flow.Line{
 		Name: name,
 		When: when,
-		Ask:  &Stage{Title: name, Answers: []Answer{{Answer: procedure.Agree, Label: "同意"}}},
+		Ask:  &flow.Stage{Title: name, Answers: []flow.Answer{{Answer: procedure.Agree, Label: "同意"}}},
 	}
 }
 
-func orderWithSum(lines ...Line) *Definition {
-	return &Definition{
-		Format: Format,
-		Order:  append(lines, Line{Name: "done", End: &End{State: procedure.Completed}}),
-		Form: []Field{
+func orderWithSum(lines ...flow.Line) *flow.Definition {
+	return &flow.Definition{
+		Format: flow.Format,
+		Order:  append(lines, flow.Line{Name: "done", End: &flow.End{State: procedure.Completed}}),
+		Form: []flow.Field{
 			{Name: "sum", Title: "金额", Type: procedure.FieldMoney},
 			{Name: "days", Title: "天数", Type: procedure.FieldNumber},
 			{Name: "urgent", Title: "紧急", Type: procedure.FieldYes},
-			{Name: "kind", Title: "类别", Type: procedure.FieldChoice, Choices: []Choice{{Title: "事假"}, {Title: "病假"}}},
+			{
+				Name:    "kind",
+				Title:   "类别",
+				Type:    procedure.FieldChoice,
+				Choices: []flow.Choice{{Title: "事假"}, {Title: "病假"}},
+			},
 		},
 	}
 }
 
 func TestConditionsAreDrawnAsBranches(t *testing.T) {
 	t.Parallel()
-	over := func(yuan int64) Test { return Test{Of: "sum", MoreThan: new(100 * yuan)} }
-	upTo := func(yuan int64) Test { return Test{Of: "sum", MoreThan: new(100 * yuan), Not: true} }
+	over := func(yuan int64) flow.Test { return flow.Test{Of: "sum", MoreThan: new(100 * yuan)} }
+	upTo := func(yuan int64) flow.Test { return flow.Test{Of: "sum", MoreThan: new(100 * yuan), Not: true} }
 
-	urgent := Test{Of: "urgent", Is: []string{Yes}}
+	urgent := flow.Test{Of: "urgent", Is: []string{flow.Yes}}
 	correcting := stageWhen("a", upTo(2000))
 	correcting.Ask.Corrects = true
 	for name, test := range map[string]struct {
-		lines []Line
+		lines []flow.Line
 		ways  []string
 	}{
 		"tiers, with a copy between them": {
-			[]Line{
+			[]flow.Line{
 				stageWhen("a", upTo(2000)),
-				{Name: "copy", When: []Test{over(1000)}, Copy: &Copy{}},
+				{Name: "copy", When: []flow.Test{over(1000)}, Copy: &flow.Copy{}},
 				stageWhen("b", over(2000)),
 			},
 			[]string{">a 不超过 2,000 元", ">b 超过 2,000 元", "a>done", "b>done"},
 		},
 		"cumulative tiers": {
-			[]Line{stageWhen("a", over(2000)), stageWhen("b", over(5000))},
+			[]flow.Line{stageWhen("a", over(2000)), stageWhen("b", over(5000))},
 			[]string{">a 超过 2,000 元", ">done 不超过 2,000 元", "a>b 超过 5,000 元", "a>done 超过 2,000 元，不超过 5,000 元", "b>done"},
 		},
 		"a gap between tiers": {
-			[]Line{stageWhen("a", upTo(500)), stageWhen("b", over(2000))},
+			[]flow.Line{stageWhen("a", upTo(500)), stageWhen("b", over(2000))},
 			[]string{">a 不超过 500 元", ">b 超过 2,000 元", ">done 超过 500 元，不超过 2,000 元", "a>done", "b>done"},
 		},
 		"a stage that may change the amount": {
-			[]Line{correcting, stageWhen("b", over(2000))},
+			[]flow.Line{correcting, stageWhen("b", over(2000))},
 			[]string{">a 不超过 2,000 元", ">b 超过 2,000 元", "a>b 超过 2,000 元", "a>done 不超过 2,000 元", "b>done"},
 		},
 		"choices": {
-			[]Line{
-				stageWhen("a", Test{Of: "kind", Is: []string{"事假"}}),
-				stageWhen("b", Test{Of: "kind", Is: []string{"病假"}}),
+			[]flow.Line{
+				stageWhen("a", flow.Test{Of: "kind", Is: []string{"事假"}}),
+				stageWhen("b", flow.Test{Of: "kind", Is: []string{"病假"}}),
 			},
 			[]string{">a 「类别」是事假", ">b 「类别」是病假", "a>done", "b>done"},
 		},
 		"two subjects": {
-			[]Line{stageWhen("a", urgent), stageWhen("b", Test{Of: "days", AtLeast: new(int64(3))})},
+			[]flow.Line{stageWhen("a", urgent), stageWhen("b", flow.Test{Of: "days", AtLeast: new(int64(3))})},
 			[]string{">a 「紧急」已勾选", ">b 天数达到 3", ">done 其他情况", "a>b 天数达到 3", "a>done 天数低于 3", "b>done"},
 		},
 		"a second condition that covers the rest": {
-			[]Line{
+			[]flow.Line{
 				stageWhen("a", urgent),
-				stageWhen("b", Test{
+				stageWhen("b", flow.Test{
 					Of:      "days",
 					AtLeast: new(int64(3)),
-					Or:      []Test{{Of: "urgent", Is: []string{Yes}, Not: true}},
+					Or:      []flow.Test{{Of: "urgent", Is: []string{flow.Yes}, Not: true}},
 				}),
 			},
 			[]string{">a 「紧急」已勾选", ">b 「天数」达到 3，或者「紧急」未勾选", "a>b 「天数」达到 3，或者「紧急」未勾选", "a>done 其他情况", "b>done"},
 		},
 		"the same two tests twice": {
-			[]Line{stageWhen("a", urgent, over(1)), stageWhen("b", urgent, over(1))},
+			[]flow.Line{stageWhen("a", urgent, over(1)), stageWhen("b", urgent, over(1))},
 			[]string{">a 「紧急」已勾选并且「金额」超过 1.00 元", ">done 其他情况", "a>b 「紧急」已勾选并且「金额」超过 1.00 元", "b>done"},
 		},
 	} {
@@ -110,7 +118,7 @@ func TestThePictureOfTiersSaysWhoSigns(t *testing.T) {
 	t.Parallel()
 	file, err := os.ReadFile("testdata/spending.yaml")
 	require.NoError(t, err)
-	d, err := Read(file)
+	d, err := yamlfile.Read(file)
 	require.NoError(t, err)
 
 	g := d.Picture().Graph
@@ -134,27 +142,30 @@ func TestThePictureOfTiersSaysWhoSigns(t *testing.T) {
 
 func TestACaseReturnsToTheTierThatSentIt(t *testing.T) {
 	t.Parallel()
-	over := Test{Of: "sum", MoreThan: new(int64(100))}
-	upTo := Test{Of: "sum", MoreThan: new(int64(100)), Not: true}
-	targets := func(from string, d *Definition) (all []string) {
+	over := flow.Test{Of: "sum", MoreThan: new(int64(100))}
+	upTo := flow.Test{Of: "sum", MoreThan: new(int64(100)), Not: true}
+	targets := func(from string, d *flow.Definition) (all []string) {
 		for _, e := range d.Picture().Graph.Edges {
-			if e.From == from && !strings.HasSuffix(e.To, DroppedSuffix) {
+			if e.From == from && !strings.HasSuffix(e.To, flow.DroppedSuffix) {
 				all = append(all, e.To)
 			}
 		}
 		return all
 	}
 	low, high := stageWhen("low", upTo), stageWhen("high", over)
-	high.Ask.Supplement = &Supplement{Then: "high"}
+	high.Ask.Supplement = &flow.Supplement{Then: "high"}
 	require.Equal(t, []string{"high"}, targets("high_supply", orderWithSum(low, high)))
 
-	low.Ask.Supplement, high.Ask.Supplement = &Supplement{Then: "low"}, &Supplement{Then: "low"}
+	low.Ask.Supplement, high.Ask.Supplement = &flow.Supplement{Then: "low"}, &flow.Supplement{Then: "low"}
 	require.Equal(t, []string{"low", "high"}, targets("low_supply", orderWithSum(low, high)),
 		"both tiers ask for this correction")
 
 	asking, extend := stageWhen("high", over), stageWhen("extend")
-	asking.Ask.Answers = append(asking.Ask.Answers, Answer{Answer: "delay", Label: "申请延期", Then: "extend", Aside: true})
-	extend.Ask.Answers[0].Then = Back
+	asking.Ask.Answers = append(
+		asking.Ask.Answers,
+		flow.Answer{Answer: "delay", Label: "申请延期", Then: "extend", Aside: true},
+	)
+	extend.Ask.Answers[0].Then = flow.Back
 	d := orderWithSum(stageWhen("low", upTo), asking)
 	d.Order = append(d.Order, extend)
 	require.Equal(t, []string{"high"}, targets("extend", d))
@@ -162,12 +173,18 @@ func TestACaseReturnsToTheTierThatSentIt(t *testing.T) {
 
 func TestAStageWithTheTitleOfATierKeepsItsPhase(t *testing.T) {
 	t.Parallel()
-	low := stageWhen("low", Test{Of: "sum", MoreThan: new(int64(100)), Not: true})
-	low.Ask.Supplement = &Supplement{}
+	low := stageWhen("low", flow.Test{Of: "sum", MoreThan: new(int64(100)), Not: true})
+	low.Ask.Supplement = &flow.Supplement{}
 	later := stageWhen("later")
 	later.Ask.Title = low.Ask.Title
-	g := orderWithSum(low, stageWhen("high", Test{Of: "sum", MoreThan: new(int64(100))}), stageWhen("between"), later).
-		Picture().Graph
+	g := orderWithSum(
+		low,
+		stageWhen("high", flow.Test{Of: "sum", MoreThan: new(int64(100))}),
+		stageWhen("between"),
+		later,
+	).
+		Picture().
+		Graph
 	require.Equal(t, g.Step("high").Phase, g.Step("low").Phase)
 	require.Equal(t, g.Step("high").Phase, g.Step("low_supply").Phase)
 	require.Equal(t, "low", g.Step("later").Phase)
@@ -176,7 +193,7 @@ func TestAStageWithTheTitleOfATierKeepsItsPhase(t *testing.T) {
 
 func TestThePictureOfSubsistenceLeadsToItsApproval(t *testing.T) {
 	t.Parallel()
-	g := Template("subsistence").Picture().Graph
+	g := library.Template("subsistence").Picture().Graph
 	require.Subset(t, waysOf(&g), []string{
 		"posted>recheck 有异议", "posted>confirm 其他情况", "visit>confirm", "confirm>decision",
 		"adjust>stopped 每月低保金不超过 0 元等", "periodic>due 其他情况",
@@ -195,8 +212,8 @@ func TestThePictureOfSubsistenceLeadsToItsApproval(t *testing.T) {
 
 func TestThePictureOfEveryTemplateHasAWayToEachLineThatIsNoJump(t *testing.T) {
 	t.Parallel()
-	for _, name := range Templates() {
-		d := Template(name)
+	for _, name := range library.Templates() {
+		d := library.Template(name)
 		g := d.Picture().Graph
 		for _, l := range d.Lines() {
 			isDrawn := slices.ContainsFunc(g.Edges, func(e procedure.GraphEdge) bool {
@@ -210,16 +227,16 @@ func TestThePictureOfEveryTemplateHasAWayToEachLineThatIsNoJump(t *testing.T) {
 func TestATemplateIsDrawnWithAWayRoundItsApprovalsOnlyIfACaseTakesIt(t *testing.T) {
 	t.Parallel()
 	var bypassed []string
-	for _, name := range Templates() {
-		d := Template(name).Expand()
+	for _, name := range library.Templates() {
+		d := library.Template(name).Expand()
 		approves := func(line string) bool {
-			return d.Stage(line) != nil && slices.ContainsFunc(d.Stage(line).Answers, Answer.Agrees)
+			return d.Stage(line) != nil && slices.ContainsFunc(d.Stage(line).Answers, flow.Answer.Agrees)
 		}
 		completes := func(line string) bool {
 			return d.Line(line) != nil && d.Line(line).End != nil && d.Line(line).End.State == procedure.Completed
 		}
-		g := Template(name).Picture().Graph
-		round := reachFrom("@start", slices.DeleteFunc(g.Edges, func(e procedure.GraphEdge) bool {
+		g := library.Template(name).Picture().Graph
+		round := flow.ReachFrom("@start", slices.DeleteFunc(g.Edges, func(e procedure.GraphEdge) bool {
 			return approves(e.From)
 		}))
 		if slices.ContainsFunc(round, approves) &&
@@ -233,35 +250,35 @@ func TestATemplateIsDrawnWithAWayRoundItsApprovalsOnlyIfACaseTakesIt(t *testing.
 
 func TestAFaultyDraftHasAPicture(t *testing.T) {
 	t.Parallel()
-	require.Equal(t, []string{"@start>@unfinished"}, waysOf(&(&Definition{}).Picture().Graph))
+	require.Equal(t, []string{"@start>@unfinished"}, waysOf(&(&flow.Definition{}).Picture().Graph))
 
 	astray := stageWhen("a")
-	astray.Ask.Supplement = &Supplement{}
-	astray.Ask.Answers = append(astray.Ask.Answers, Answer{Answer: procedure.Object, Then: "gone"})
-	d := &Definition{Order: []Line{{Name: "both", Side: []Lane{{Do: []Line{astray}}, {}}}}}
+	astray.Ask.Supplement = &flow.Supplement{}
+	astray.Ask.Answers = append(astray.Ask.Answers, flow.Answer{Answer: procedure.Object, Then: "gone"})
+	d := &flow.Definition{Order: []flow.Line{{Name: "both", Side: []flow.Lane{{Do: []flow.Line{astray}}, {}}}}}
 	p := d.Picture()
 	require.Equal(t, "a", p.Graph.Step("a_supply").Line)
-	require.Subset(t, p.Openings, []Opening{
+	require.Subset(t, p.Openings, []flow.Opening{
 		{From: "@start", To: "both", List: nil},
 		{From: "both", To: "a", List: new(0)},
 		{From: "both", To: "@unfinished", List: new(1)},
 		{From: "a", To: "@unfinished", List: nil},
 	})
 
-	require.Empty(t, orderWithSum(Line{Name: "circle", Go: "circle"}).Picture().Graph.Edges)
+	require.Empty(t, orderWithSum(flow.Line{Name: "circle", Go: "circle"}).Picture().Graph.Edges)
 	require.Nil(t, orderWithSum(stageWhen("a"), stageWhen("a")).Picture())
 }
 
 func TestJumpsThatMeetAgainDoNotMultiplyTheWays(t *testing.T) {
 	t.Parallel()
-	var lines []Line
+	var lines []flow.Line
 	for i := range 50 {
-		when := []Test{{Of: "urgent", Is: []string{Yes}}, {Of: "days", AtLeast: new(int64(i))}}
-		lines = append(lines, Line{
+		when := []flow.Test{{Of: "urgent", Is: []string{flow.Yes}}, {Of: "days", AtLeast: new(int64(i))}}
+		lines = append(lines, flow.Line{
 			Name: fmt.Sprint("jump", i),
 			When: when,
 			Go:   fmt.Sprint("copy", i),
-		}, Line{Name: fmt.Sprint("copy", i), Copy: &Copy{}})
+		}, flow.Line{Name: fmt.Sprint("copy", i), Copy: &flow.Copy{}})
 	}
 	require.Equal(t, []string{">done"}, waysOf(orderWithSum(lines...).Flowchart()))
 }

@@ -1,4 +1,4 @@
-package flow
+package flow_test
 
 import (
 	"encoding/json"
@@ -8,26 +8,34 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/flowtest"
+	"gongzhi/internal/procedure/flow/library"
 )
 
 func TestTheGraphOfADefinitionFollowsItsFlow(t *testing.T) {
-	ask := func(name string, answers ...Answer) Line {
-		return Line{
+	ask := func(name string, answers ...flow.Answer) flow.Line {
+		return flow.Line{
 			Name: name,
-			Ask:  &Stage{Title: name, Answers: append([]Answer{{Answer: procedure.Agree, Label: "同意"}}, answers...)},
+			Ask: &flow.Stage{
+				Title:   name,
+				Answers: append([]flow.Answer{{Answer: procedure.Agree, Label: "同意"}}, answers...),
+			},
 		}
 	}
 
-	end := func(name string, state procedure.CaseState) Line { return Line{Name: name, End: &End{State: state}} }
-	urgent := []Test{{Of: "urgent", Is: []string{Yes}}}
-	d := &Definition{
-		Form: []Field{{Name: "urgent", Title: "紧急", Type: procedure.FieldYes}},
-		Order: []Line{
-			ask("check", Answer{Answer: procedure.Object, Label: "不同意", Then: "no"}),
-			{Name: "copy", Copy: &Copy{}},
+	end := func(name string, state procedure.CaseState) flow.Line {
+		return flow.Line{Name: name, End: &flow.End{State: state}}
+	}
+	urgent := []flow.Test{{Of: "urgent", Is: []string{flow.Yes}}}
+	d := &flow.Definition{
+		Form: []flow.Field{{Name: "urgent", Title: "紧急", Type: procedure.FieldYes}},
+		Order: []flow.Line{
+			ask("check", flow.Answer{Answer: procedure.Object, Label: "不同意", Then: "no"}),
+			{Name: "copy", Copy: &flow.Copy{}},
 			{Name: "jump", When: urgent, Go: "quick"},
-			{Name: "both", Side: []Lane{{Do: []Line{ask("left")}}, {Do: []Line{ask("right")}}}},
-			{Name: "monthly", Every: &Every{Times: 2, Do: []Line{ask("report")}}},
+			{Name: "both", Side: []flow.Lane{{Do: []flow.Line{ask("left")}}, {Do: []flow.Line{ask("right")}}}},
+			{Name: "monthly", Every: &flow.Every{Times: 2, Do: []flow.Line{ask("report")}}},
 			end("done", procedure.Completed),
 			ask("quick"),
 			{Name: "rejoin", Go: "monthly"},
@@ -44,7 +52,7 @@ func TestTheGraphOfADefinitionFollowsItsFlow(t *testing.T) {
 	for _, e := range g.Edges {
 		edges = append(edges, e.From+map[bool]string{false: ">", true: "<"}[e.Back]+e.To)
 		if e.From == "check" && e.To != "no" {
-			facts, err := json.Marshal(Facts{Values: Values{{Name: "urgent", Is: Yes}}})
+			facts, err := json.Marshal(flow.Facts{Values: flow.Values{{Name: "urgent", Is: flow.Yes}}})
 			require.NoError(t, err)
 			require.Equal(t, e.To == "quick", e.Applies(procedure.Filing{Facts: facts}), e.To)
 		}
@@ -61,7 +69,7 @@ func TestTheGraphOfADefinitionFollowsItsFlow(t *testing.T) {
 }
 
 func TestWhatOnlyAFurtherAnswerLeadsToIsAnException(t *testing.T) {
-	g := Template("report").Flowchart()
+	g := library.Template("report").Flowchart()
 	var exceptions []string
 	for _, s := range g.Steps {
 		if s.Exception {
@@ -79,6 +87,6 @@ func TestAWaitAfterTheApprovalIsNoPartOfItsPhase(t *testing.T) {
 	t.Parallel()
 	d := newBenefit()
 	require.Equal(t, "monthly", d.Flowchart().Step("month").Phase)
-	Remove(d, "monthly")
+	flowtest.Remove(d, "monthly")
 	require.Equal(t, "执行", d.Flowchart().Step("month").Phase)
 }

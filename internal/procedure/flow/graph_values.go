@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow/internal/phrase"
 	"gongzhi/internal/slicex"
 )
 
@@ -84,9 +85,9 @@ func (d *Definition) sampleName(p passage, name string) (all Values) {
 	var named []string
 	for _, t := range p.testsOn(name) {
 		if n, ok := t.Threshold(); ok {
-			named = appendMissing(named, strconv.FormatInt(n-1, 10), strconv.FormatInt(n, 10))
+			named = slicex.AppendMissing(named, strconv.FormatInt(n-1, 10), strconv.FormatInt(n, 10))
 		} else if !f.HasChoices() {
-			named = appendMissing(named, t.Is...)
+			named = slicex.AppendMissing(named, t.Is...)
 		}
 	}
 
@@ -128,5 +129,5 @@ func (d *Definition) describeRange(p passage) string {
 	}
 	isAnotherAmount := func(o Field) bool { return o.Type == procedure.FieldMoney && o.Name != f.Name }
 	needsName := f.Type != procedure.FieldMoney || slices.ContainsFunc(d.Form, isAnotherAmount)
-	return textIf(needsName, f.Title) + strings.Join(slicex.Map(at, func(n int64) string { return bounds[n] }), "，")
+	return phrase.If(needsName, f.Title) + strings.Join(slicex.Map(at, func(n int64) string { return bounds[n] }), "，")
 }

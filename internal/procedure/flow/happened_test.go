@@ -1,4 +1,4 @@
-package flow
+package flow_test
 
 import (
 	"testing"
@@ -7,19 +7,31 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/checker"
+	"gongzhi/internal/procedure/flow/flowtest"
+	"gongzhi/internal/procedure/flow/library"
 )
 
 // refusalOf is why a definition refuses a field at a stage that opened on 2026-06-10. Today is 2026-06-20.
-func refusalOf(t *testing.T, d *Definition, stage, field, form string) string {
+func refusalOf(t *testing.T, d *flow.Definition, stage, field, form string) string {
 	t.Helper()
-	p, err := Publish(d.Text(), "XW", "xw-own", 1)
+	p, err := flow.Publish(d.Text(), "XW", "xw-own", 1)
 	require.NoError(t, err)
 	opened := calendar.Date{Year: 2026, Month: 6, Day: 10}
 
-	r, err := FormIntake{Reads: NoEarlierCases{}, Published: p}.ReadForm(t.Context(), []byte("{"+form+"}"), procedure.Filer{
-		Stage:  stage,
-		Opened: opened.End().Add(-1e9),
-	}, opened.AddDays(10).Start())
+	r, err := flow.FormIntake{
+		Reads:     flowtest.NoEarlierCases{},
+		Published: p,
+	}.ReadForm(
+		t.Context(),
+		[]byte("{"+form+"}"),
+		procedure.Filer{
+			Stage:  stage,
+			Opened: opened.End().Add(-1e9),
+		},
+		opened.AddDays(10).Start(),
+	)
 	require.NoError(t, err)
 
 	for _, f := range r.Findings {
@@ -69,17 +81,17 @@ func TestTemplatesRefuseImpossibleDaysAndTotals(t *testing.T) {
 		},
 		{"relief", "inquiry", "deducted", `"advanced":150000,"amount":150000`, ""},
 	} {
-		require.Equal(t, row[4], refusalOf(t, Template(row[0]), row[1], row[2], row[3]), row[3])
+		require.Equal(t, row[4], refusalOf(t, library.Template(row[0]), row[1], row[2], row[3]), row[3])
 	}
 
 	require.Equal(t, int64(50_001),
-		ReadAt(t, "relief", "inquiry", `"advanced":150000,"amount":200001`).Derived["remainder"])
-	require.Equal(t, int64(200_001), ReadAt(t, "relief", "inquiry", `"amount":200001`).Derived["remainder"])
+		flowtest.ReadAt(t, "relief", "inquiry", `"advanced":150000,"amount":200001`).Derived["remainder"])
+	require.Equal(t, int64(200_001), flowtest.ReadAt(t, "relief", "inquiry", `"amount":200001`).Derived["remainder"])
 }
 
 func TestADayDuringAStageIsNotBeforeItsOpening(t *testing.T) {
 	t.Parallel()
-	d := TemplateOfFormat9("membership")
+	d := flowtest.TemplateOfFormat9("membership")
 	require.Empty(t, refusalOf(t, d, "admit", "admitted_on", `"admitted_on":"2026-06-10"`))
 	require.Equal(t, "「接收大会的日期」不得早于 2026年6月10日（周三），即办件到达「接收预备党员的大会」环节的日期",
 		refusalOf(t, d, "admit", "admitted_on", `"admitted_on":"2026-06-09"`))
@@ -87,41 +99,41 @@ func TestADayDuringAStageIsNotBeforeItsOpening(t *testing.T) {
 
 func TestOnlyAnEnteredDateCanHaveHappened(t *testing.T) {
 	t.Parallel()
-	for field, how := range map[string]Happened{
-		"candidate":      ByToday,
-		"probation_ends": ByToday,
+	for field, how := range map[string]flow.Happened{
+		"candidate":      flow.ByToday,
+		"probation_ends": flow.ByToday,
 		"admitted_on":    "yesterday",
 	} {
-		d := Template("membership")
+		d := library.Template("membership")
 		d.Field(field).Happened = how
-		require.Equal(t, "form.happened", Check(d).Flaws[0].Code, field)
+		require.Equal(t, "form.happened", checker.Check(d).Flaws[0].Code, field)
 	}
 }
 
 func TestACopyKeepsThePeriodsOfAdmission(t *testing.T) {
 	t.Parallel()
-	require.Empty(t, CheckLaw(Template("membership")))
-	for name, change := range map[string]func(*Definition){
-		"shorter": func(d *Definition) {
-			d.Field("probation_ends").Computed.Period = &Period{N: 6, Unit: calendar.Month}
+	require.Empty(t, checker.CheckLaw(library.Template("membership")))
+	for name, change := range map[string]func(*flow.Definition){
+		"shorter": func(d *flow.Definition) {
+			d.Field("probation_ends").Computed.Period = &flow.Period{N: 6, Unit: calendar.Month}
 		},
-		"unbounded": func(d *Definition) { d.Field("regular_on").Within = "" },
-		"postdated": func(d *Definition) { d.Field("admitted_on").Happened = "" },
-		"half year": func(d *Definition) { d.Line("full_year").Wait.Until = "half_ends" },
-		"late talk": func(d *Definition) {
+		"unbounded": func(d *flow.Definition) { d.Field("regular_on").Within = "" },
+		"postdated": func(d *flow.Definition) { d.Field("admitted_on").Happened = "" },
+		"half year": func(d *flow.Definition) { d.Line("full_year").Wait.Until = "half_ends" },
+		"late talk": func(d *flow.Definition) {
 			d.Stage("interview").Due = ""
-			d.Stage("interview").Within = []Period{{N: 2, Unit: calendar.Month}}
+			d.Stage("interview").Within = []flow.Period{{N: 2, Unit: calendar.Month}}
 		},
 	} {
-		d := Template("membership")
+		d := library.Template("membership")
 		change(d)
-		require.NotEmpty(t, CheckLaw(d), name)
+		require.NotEmpty(t, checker.CheckLaw(d), name)
 	}
 }
 
 func TestAFailedCountGivesItsFigures(t *testing.T) {
 	t.Parallel()
-	r := ReadAt(t, "membership", "admit", `"entitled":10,"attending":5,"in_favour":6`)
+	r := flowtest.ReadAt(t, "membership", "admit", `"entitled":10,"attending":5,"in_favour":6`)
 	d := r.Definition
 	require.Equal(t, "「其中到会的人数」为 5，未超过「应到会有表决权的正式党员数」10 的 1/2",
 		d.ExplainFailedCount(*d.Line("few_attending"), r.Values))
@@ -130,8 +142,8 @@ func TestAFailedCountGivesItsFigures(t *testing.T) {
 
 func TestARefusalOfReliefNamesWhoDecidedAndTheAdvance(t *testing.T) {
 	t.Parallel()
-	d := Template("relief").Expand()
-	values := Values{
+	d := library.Template("relief").Expand()
+	values := flow.Values{
 		{Name: "advance", Is: "paid"},
 		{Name: "large", Is: "object"},
 		d.Field("advanced").ValueOfNumber(100_000),

@@ -20,8 +20,10 @@ import (
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/claims"
 	"gongzhi/internal/procedure/finance"
+	"gongzhi/internal/procedure/flow/internal/phrase"
 	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/procedure/schedule"
+	"gongzhi/internal/slicex"
 	"gongzhi/rules/identity"
 )
 
@@ -312,11 +314,11 @@ func (r *FormReader) CheckNumber(f Field, text string) {
 		r.addError("form.range", f, "「%s」不得少于 %s", f.Title, f.FormatNumber(f.Least))
 	case n < 0 || n > f.Limit():
 		r.addError("form.range", f, "「%s」应在 %s 至 %s 之间",
-			f.Title, cmp.Or(textIf(f.Least > 0, f.FormatNumber(f.Least)), "0"), f.FormatNumber(f.Limit()))
+			f.Title, cmp.Or(phrase.If(f.Least > 0, f.FormatNumber(f.Least)), "0"), f.FormatNumber(f.Limit()))
 	case none == nil && n > bound:
 		limit := r.Definition.Field(f.Within)
 		// The message omits the value of a private field, which this stage may not be allowed to read.
-		figure := textIf(len(limit.Only) == 0, "（"+limit.FormatNumber(bound)+"）")
+		figure := phrase.If(len(limit.Only) == 0, "（"+limit.FormatNumber(bound)+"）")
 		r.addError("form.within", f, "「%s」不得多于「%s」%s", f.Title, limit.Title, figure)
 	}
 }
@@ -333,7 +335,7 @@ func (r *FormReader) checkDate(ctx context.Context, f Field, v *Value) error {
 	if v.Is < r.Values.Get(f.Within).Is {
 		limit := r.Definition.Field(f.Within)
 		// The message omits the value of a private field, which this stage may not be allowed to read.
-		shown := textIf(len(limit.Only) == 0, "（"+procedure.WithoutWeekdays(r.Values.Get(f.Within).Text)+"）")
+		shown := phrase.If(len(limit.Only) == 0, "（"+procedure.WithoutWeekdays(r.Values.Get(f.Within).Text)+"）")
 		r.addError("form.within", f, "「%s」不得早于「%s」%s", f.Title, limit.Title, shown)
 	} else {
 		r.checkPastDate(f, day)
@@ -449,7 +451,12 @@ func (r *FormReader) ownCommunity() string {
 }
 
 // Check validates a form, and returns the findings with the computed and the suggested values.
-func (i FormIntake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (hook.Check, error) {
+func (i FormIntake) Check(
+	ctx context.Context,
+	raw []byte,
+	who procedure.Filer,
+	now time.Time,
+) (hook.Check, error) {
 	r, err := i.ReadForm(ctx, raw, who, now)
 	if err != nil {
 		return hook.Check{}, err
@@ -522,7 +529,7 @@ func (p *Published) FiledIn(raw []byte) string {
 }
 
 func (f Field) findChoice(title string) *Choice {
-	return findFirst(f.Choices, func(c Choice) bool { return c.Title == title })
+	return slicex.Locate(f.Choices, func(c Choice) bool { return c.Title == title })
 }
 
 // maxTitle is how long the title of a case is at most, in characters.

@@ -1,4 +1,4 @@
-package flow
+package flow_test
 
 import (
 	"encoding/json"
@@ -10,30 +10,50 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/checker"
+	"gongzhi/internal/procedure/flow/flowtest"
 	"gongzhi/internal/procedure/hook"
 )
 
 func lending(t *testing.T) hook.Intake {
-	d := Meeting()
+	d := flowtest.Meeting()
 	d.Title, d.Concerned = "{matter}：{places}", "places"
-	d.Form = append(d.Form,
-		Field{Name: "phone", Title: "电话", Type: procedure.FieldPhone, Optional: true},
-		Field{Name: "cost", Title: "预算", Type: procedure.FieldMoney, Most: 100_000},
-		Field{Name: "from", Title: "开始", Type: procedure.FieldDate, Ahead: &Period{N: 3, Unit: calendar.Workday}},
-		Field{Name: "to", Title: "结束", Type: procedure.FieldDate, Within: "from"},
-		Field{Name: "kind", Title: "种类", Type: procedure.FieldChoice, Choices: []Choice{{"会议", "室内"}, {"演出", "室外"}}},
-		Field{Name: "rain", Title: "雨天安排", Type: procedure.FieldText, When: []Test{{Of: "kind", Is: []string{"室外"}}}},
-		Field{Name: "places", Title: "社区", Type: procedure.FieldUnits, Level: procedure.Community})
+	d.Form = append(
+		d.Form,
+		flow.Field{Name: "phone", Title: "电话", Type: procedure.FieldPhone, Optional: true},
+		flow.Field{Name: "cost", Title: "预算", Type: procedure.FieldMoney, Most: 100_000},
+		flow.Field{
+			Name:  "from",
+			Title: "开始",
+			Type:  procedure.FieldDate,
+			Ahead: &flow.Period{N: 3, Unit: calendar.Workday},
+		},
+		flow.Field{Name: "to", Title: "结束", Type: procedure.FieldDate, Within: "from"},
+		flow.Field{
+			Name:    "kind",
+			Title:   "种类",
+			Type:    procedure.FieldChoice,
+			Choices: []flow.Choice{{"会议", "室内"}, {"演出", "室外"}},
+		},
+		flow.Field{
+			Name:  "rain",
+			Title: "雨天安排",
+			Type:  procedure.FieldText,
+			When:  []flow.Test{{Of: "kind", Is: []string{"室外"}}},
+		},
+		flow.Field{Name: "places", Title: "社区", Type: procedure.FieldUnits, Level: procedure.Community},
+	)
 
-	Insert(d, "done", Line{
+	flowtest.Insert(d, "done", flow.Line{
 		Name:  "row",
-		Enter: &Entry{Register: "场地", Fields: []string{"matter", "phone", "cost"}, Key: procedure.KeyName},
+		Enter: &flow.Entry{Register: "场地", Fields: []string{"matter", "phone", "cost"}, Key: procedure.KeyName},
 	})
-	require.Empty(t, Check(d).Flaws)
+	require.Empty(t, checker.Check(d).Flaws)
 
-	p, err := Publish(d.Text(), "XW", "xw-own", 3)
+	p, err := flow.Publish(d.Text(), "XW", "xw-own", 3)
 	require.NoError(t, err)
-	return p.Intake(SampleDistrict{})
+	return p.Intake(flowtest.SampleDistrict{})
 }
 
 func filled(changes map[string]any) []byte {
@@ -86,7 +106,7 @@ func TestFormsAreJudged(t *testing.T) {
 		{"review", "form.required came", with{"all": 60}},
 		{"review", "form.within came", with{"all": 60, "came": 61}},
 	} {
-		check, err := intake.Check(t.Context(), filled(c.form), procedure.Filer{Stage: c.stage}, Friday)
+		check, err := intake.Check(t.Context(), filled(c.form), procedure.Filer{Stage: c.stage}, flowtest.Friday)
 		require.NoError(t, err)
 		var found []string
 		for _, f := range check.Findings {
@@ -103,8 +123,8 @@ func TestFormsAreJudged(t *testing.T) {
 		{"matter": 1},
 		{"places": "0101"},
 	} {
-		_, err := intake.Check(t.Context(), filled(form), procedure.Filer{}, Friday)
-		require.Equal(t, errMalformed.Code, procedure.AsError(err).Code, "%v", form)
+		_, err := intake.Check(t.Context(), filled(form), procedure.Filer{}, flowtest.Friday)
+		require.Equal(t, flow.ErrMalformed.Code, procedure.AsError(err).Code, "%v", form)
 		for name := range form {
 			require.ErrorContains(t, err, name)
 		}
@@ -113,7 +133,9 @@ func TestFormsAreJudged(t *testing.T) {
 
 func TestARegisterFillsTheForm(t *testing.T) {
 	t.Parallel()
-	check, err := lending(t).Check(t.Context(), filled(map[string]any{"matter": "礼堂"}), procedure.Filer{}, Friday)
+	check, err := lending(
+		t,
+	).Check(t.Context(), filled(map[string]any{"matter": "礼堂"}), procedure.Filer{}, flowtest.Friday)
 	require.NoError(t, err)
 	require.Equal(t, map[string]any{"phone": json.RawMessage(`"62345678"`)}, check.Proposed,
 		"a column of another type is left out")
@@ -127,13 +149,15 @@ func TestTheEngineGetsWhatTheOrderNames(t *testing.T) {
 		"matter": "{cost}",
 		"all":    60,
 		"came":   31,
-	}), who, Friday)
+	}), who, flowtest.Friday)
 	require.NoError(t, err)
 	require.Equal(t, "{cost}：社区0102", title, "what people type stays text")
 	require.Equal(t, 3, f.Version)
-	require.JSONEq(t,
+	require.JSONEq(
+		t,
 		`{"title":"","communities":["0102"],"host":"社区0101","values":[{"name":"matter","is":"{cost}"},{"name":"all","is":"60"},{"name":"came","is":"31"}]}`,
-		string(f.Facts))
+		string(f.Facts),
+	)
 }
 
 func TestAStreetFilesForItsOwnCommunities(t *testing.T) {
@@ -141,7 +165,7 @@ func TestAStreetFilesForItsOwnCommunities(t *testing.T) {
 	findings := func(street, number string) []procedure.Finding {
 		who := procedure.Filer{Actor: procedure.Actor{Unit: street, Role: procedure.StreetOffice}, Case: number}
 		check, err := lending(t).Check(t.Context(), filled(map[string]any{"places": []string{"0101", "0102"}}),
-			who, Friday)
+			who, flowtest.Friday)
 		require.NoError(t, err)
 		return check.Findings
 	}

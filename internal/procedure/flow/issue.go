@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow/internal/phrase"
 )
 
 // This file handles the `issue` step of a definition, which writes an official document such as a decision (决定书), a
@@ -170,7 +171,7 @@ func (d *Definition) describeIssuing(l *Line) string {
 	quotes := slices.ContainsFunc(l.Issue.Variables(), func(name string) bool {
 		return name == CaseReason || strings.HasSuffix(name, "."+procedure.PartOpinion)
 	})
-	return "出具《" + d.describeText(l.Issue.Title) + "》" + textIf(quotes, "，意见将载入文书")
+	return "出具《" + d.describeText(l.Issue.Title) + "》" + phrase.If(quotes, "，意见将载入文书")
 }
 
 // mustReissue reports whether a direct return (直达本环节) would skip a document that may have changed in a way the

@@ -1,4 +1,4 @@
-package flow
+package flow_test
 
 import (
 	"fmt"
@@ -8,6 +8,11 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/checker"
+	"gongzhi/internal/procedure/flow/flowtest"
+	"gongzhi/internal/procedure/flow/library"
+	"gongzhi/internal/procedure/flow/yamlfile"
 )
 
 const refusedInWriting = `format: 2
@@ -40,30 +45,30 @@ order:
   - end: {state: rejected, text: 没有批准}
 `
 
-func readRefusedInWriting(t *testing.T) *Definition {
+func readRefusedInWriting(t *testing.T) *flow.Definition {
 	t.Helper()
-	d, err := Read([]byte(refusedInWriting))
+	d, err := yamlfile.Read([]byte(refusedInWriting))
 	require.NoError(t, err)
 	return d
 }
 
 func TestTheCheckerProvesWhatADocumentQuotes(t *testing.T) {
 	for name, c := range map[string]struct {
-		change func(decision, refusal *Issue)
+		change func(decision, refusal *flow.Issue)
 		flaw   string
 	}{
-		"as it is":                        {func(_, _ *Issue) {}, ""},
-		"a private field in the title":    {func(d, _ *Issue) { d.Title = "{card}" }, "form.private"},
-		"an opinion that nobody writes":   {func(d, _ *Issue) { d.Text = "{review.opinion}" }, "text.unknown"},
-		"a field that the refusal skips":  {func(_, r *Issue) { r.Text = "{grant}" }, "text.unknown"},
-		"an unknown part":                 {func(d, _ *Issue) { d.Signed = "{review.name}" }, "text.unknown"},
-		"earlier cases, for the resident": {func(d, _ *Issue) { d.Text = "{earlier}" }, "computed.private"},
-		"earlier cases, for staff":        {func(d, _ *Issue) { d.Text, d.Applicant = "{earlier}", false }, ""},
+		"as it is":                        {func(_, _ *flow.Issue) {}, ""},
+		"a private field in the title":    {func(d, _ *flow.Issue) { d.Title = "{card}" }, "form.private"},
+		"an opinion that nobody writes":   {func(d, _ *flow.Issue) { d.Text = "{review.opinion}" }, "text.unknown"},
+		"a field that the refusal skips":  {func(_, r *flow.Issue) { r.Text = "{grant}" }, "text.unknown"},
+		"an unknown part":                 {func(d, _ *flow.Issue) { d.Signed = "{review.name}" }, "text.unknown"},
+		"earlier cases, for the resident": {func(d, _ *flow.Issue) { d.Text = "{earlier}" }, "computed.private"},
+		"earlier cases, for staff":        {func(d, _ *flow.Issue) { d.Text, d.Applicant = "{earlier}", false }, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			d := readRefusedInWriting(t)
 			c.change(d.Line("decision").Issue, d.Line("refusal").Issue)
-			flaws := Check(d).Flaws
+			flaws := checker.Check(d).Flaws
 			if c.flaw == "" {
 				require.Empty(t, flaws)
 			} else {
@@ -75,7 +80,7 @@ func TestTheCheckerProvesWhatADocumentQuotes(t *testing.T) {
 
 func TestALetterRecordsNoPrivateValue(t *testing.T) {
 	d := readRefusedInWriting(t)
-	form := Values{{Name: "card", Is: "990101194003020010"}, {Name: "grant", Is: "30000", Text: "300.00 元"}}
+	form := flow.Values{{Name: "card", Is: "990101194003020010"}, {Name: "grant", Is: "30000", Text: "300.00 元"}}
 	letter := d.Letter(*d.Line("decision"), d.Facts(form, procedure.Holder{}).Values)
 	require.Equal(t, "〔身份证号码〕300.00 元（未填）", letter.Fill(letter.Text))
 	require.Equal(t, []string{"card"}, letter.Private)
@@ -91,19 +96,22 @@ func TestARefusalThroughADocumentIsStillARefusal(t *testing.T) {
 
 func TestWhoeverHasChosenAnEndSignsItsLetter(t *testing.T) {
 	t.Parallel()
-	d, work := NewApplication(), NewWork("work")
+	d, work := flowtest.NewApplication(), flowtest.NewWork("work")
 	work.Ask.Answers[0].Then = "done"
-	work.Ask.Answers = append(work.Ask.Answers, Answer{Answer: "failed", Label: "终止", Means: MeansDone, Then: "ended"})
-	Insert(d, "done", work)
-	d.Line("done").End.Letter = &ClosingLetter{}
-	d.Order = append(d.Order, Line{
+	work.Ask.Answers = append(
+		work.Ask.Answers,
+		flow.Answer{Answer: "failed", Label: "终止", Means: flow.MeansDone, Then: "ended"},
+	)
+	flowtest.Insert(d, "done", work)
+	d.Line("done").End.Letter = &flow.ClosingLetter{}
+	d.Order = append(d.Order, flow.Line{
 		Name: "ended",
-		End:  &End{State: procedure.Completed, Text: "已终止", Letter: &ClosingLetter{}},
+		End:  &flow.End{State: procedure.Completed, Text: "已终止", Letter: &flow.ClosingLetter{}},
 	})
 	d = d.Expand()
 
 	signer := func(line, answer string) string {
-		return d.Letter(*d.Line(line + letterSuffix), Values{
+		return d.Letter(*d.Line(line + flow.LetterSuffix), flow.Values{
 			{Name: "review", Is: "agree"},
 			{Name: "work", Is: answer},
 		}).Signed
@@ -114,14 +122,14 @@ func TestWhoeverHasChosenAnEndSignsItsLetter(t *testing.T) {
 
 func TestAClosingLetterAddressesAMemberOfStaffByName(t *testing.T) {
 	t.Parallel()
-	salute := func(d *Definition) string {
-		d.Line("done").End.Letter = &ClosingLetter{}
+	salute := func(d *flow.Definition) string {
+		d.Line("done").End.Letter = &flow.ClosingLetter{}
 		d = d.Expand()
-		facts := d.Facts(Values{
-			{Name: CaseFiler, Is: string(procedure.CommunityDirector), Text: "丁一"},
+		facts := d.Facts(flow.Values{
+			{Name: flow.CaseFiler, Is: string(procedure.CommunityDirector), Text: "丁一"},
 		}, procedure.Holder{})
-		return d.Letter(*d.Line("done" + letterSuffix), facts.Values).Salutation()
+		return d.Letter(*d.Line("done" + flow.LetterSuffix), facts.Values).Salutation()
 	}
-	require.Equal(t, "丁一：", salute(Template("simple")))
-	require.Equal(t, "申请人：", salute(NewApplication()))
+	require.Equal(t, "丁一：", salute(library.Template("simple")))
+	require.Equal(t, "申请人：", salute(flowtest.NewApplication()))
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow/internal/phrase"
 	"gongzhi/internal/slicex"
 )
 
@@ -16,8 +17,8 @@ import (
 
 // EnclosingList is one list around a line: the list with the index lane within line.
 type EnclosingList struct {
-	line *Line
-	lane int
+	Line *Line
+	Lane int
 }
 
 // findEnclosingLists returns the nested lists that contain the line called name, the outermost first, and whether
@@ -47,15 +48,15 @@ func (d *Definition) EnclosingLists(line string) []EnclosingList {
 
 // EachAround returns the `each` line that contains the line called name, or nil.
 func (d *Definition) EachAround(name string) *Line {
-	isEach := func(o EnclosingList) bool { return o.line.Each != nil }
-	return cmp.Or(findFirst(d.EnclosingLists(name), isEach), &EnclosingList{}).line
+	isEach := func(o EnclosingList) bool { return o.Line.Each != nil }
+	return cmp.Or(slicex.Locate(d.EnclosingLists(name), isEach), &EnclosingList{}).Line
 }
 
 // AreParallel reports whether the lines named a and b lie in different lanes of the same `side` line.
 func (d *Definition) AreParallel(a, b string) bool {
 	ours := d.EnclosingLists(a)
 	return len(ours) > 0 && slices.ContainsFunc(d.EnclosingLists(b), func(f EnclosingList) bool {
-		return slices.ContainsFunc(ours, func(o EnclosingList) bool { return o.line == f.line && o.lane != f.lane })
+		return slices.ContainsFunc(ours, func(o EnclosingList) bool { return o.Line == f.Line && o.Lane != f.Lane })
 	})
 }
 
@@ -68,7 +69,7 @@ func (d *Definition) HasSets(l Line) bool {
 // fieldsIn returns the fields that the stages within a line ask for.
 func (d *Definition) fieldsIn(l Line) []Field {
 	return slicex.Filter(d.Form, func(f Field) bool {
-		return slices.ContainsFunc(d.EnclosingLists(f.At), func(o EnclosingList) bool { return o.line.Name == l.Name })
+		return slices.ContainsFunc(d.EnclosingLists(f.At), func(o EnclosingList) bool { return o.Line.Name == l.Name })
 	})
 }
 
@@ -76,11 +77,11 @@ func (d *Definition) fieldsIn(l Line) []Field {
 func (d *Definition) Scope(line string) (s procedure.Scope) {
 	for _, f := range d.EnclosingLists(line) {
 		switch {
-		case !d.HasSets(*f.line):
-		case f.line.Each != nil:
-			s.Units = f.line.Name
+		case !d.HasSets(*f.Line):
+		case f.Line.Each != nil:
+			s.Units = f.Line.Name
 		default:
-			s.Periods = f.line.Name
+			s.Periods = f.Line.Name
 		}
 	}
 	return s
@@ -97,7 +98,7 @@ func (d *Definition) SetAt(line string, values Values) procedure.Set {
 // lane, and the workflow takes their values from its answer.
 func (d *Definition) InLane(stage string) bool {
 	return slices.ContainsFunc(d.EnclosingLists(stage), func(f EnclosingList) bool {
-		return f.line.Every == nil || f.line.Every.Separate
+		return f.Line.Every == nil || f.Line.Every.Separate
 	})
 }
 
@@ -332,11 +333,11 @@ func (d *Definition) setTables() (tables []Field) {
 			continue
 		}
 
-		t := findFirst(tables, func(t Field) bool { return t.Name == f.tableName() })
+		t := slicex.Locate(tables, func(t Field) bool { return t.Name == f.tableName() })
 		if t == nil {
-			title := textIf(d.Scope(f.At).Units != "", "各单位") + textIf(d.Scope(f.At).Periods != "", "各期") +
+			title := phrase.If(d.Scope(f.At).Units != "", "各单位") + phrase.If(d.Scope(f.At).Periods != "", "各期") +
 				"填写的"
-			title += textIf(len(f.Only) == 0, "内容") + textIf(len(f.Only) > 0, f.Title)
+			title += phrase.If(len(f.Only) == 0, "内容") + phrase.If(len(f.Only) > 0, f.Title)
 			tables = append(tables, Field{
 				Name:     f.tableName(),
 				Title:    title,

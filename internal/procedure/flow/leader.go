@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow/internal/phrase"
 )
 
 // The task of a stage can go to a different manager depending on who filed the case (分工, division of work).
@@ -13,7 +14,7 @@ import (
 
 // asksLeaders reports whether the definition names the filer's office head or superior anywhere.
 func (d *Definition) asksLeaders() bool {
-	return slices.ContainsFunc(d.AllWhos(), func(w locatedWho) bool { return w.Leader != "" })
+	return slices.ContainsFunc(d.AllWhos(), func(w LocatedWho) bool { return w.Leader != "" })
 }
 
 // PostOf returns w without its Leader: the post that is asked where nobody is named. If staff of several levels file,
@@ -36,7 +37,7 @@ func (d *Definition) describeLeader(w Who) string {
 	if w.Role != "" {
 		post = d.PostTitle(w.Role)
 	}
-	inStreet := textIf(procedure.Where(w.At) == procedure.AtStreets, "街道内")
+	inStreet := phrase.If(procedure.Where(w.At) == procedure.AtStreets, "街道内")
 	return inStreet + w.Leader.Title() + "〔空缺时为" + post + "〕" + d.describeLeaders(w.Leaders)
 }
 

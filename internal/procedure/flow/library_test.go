@@ -1,4 +1,4 @@
-package flow
+package flow_test
 
 import (
 	"fmt"
@@ -9,6 +9,10 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/checker"
+	"gongzhi/internal/procedure/flow/flowtest"
+	"gongzhi/internal/procedure/flow/library"
 	"gongzhi/rules/identity"
 )
 
@@ -17,7 +21,7 @@ func TestTemplatesBranchAtTheirFigures(t *testing.T) {
 	t.Parallel()
 	first := func(template, stage string, lines ...string) func(string, ...any) string {
 		return func(form string, args ...any) string {
-			r := ReadAt(t, template, stage, fmt.Sprintf(form, args...))
+			r := flowtest.ReadAt(t, template, stage, fmt.Sprintf(form, args...))
 			for _, name := range lines {
 				if r.Values.Hold(r.Definition.Line(name).When) {
 					return name
@@ -77,33 +81,42 @@ func TestTemplatesComputeTheirAmounts(t *testing.T) {
 		{years: 100, days: -1, amount: int64(20_000)},
 		{years: 100, days: 0, amount: int64(600_000)},
 	} {
-		card := identity.NewCard(sampleRegion, calendar.DateOf(Friday).AddMonths(-12*row.years).AddDays(-row.days), 1)
-		require.Equal(t, row.amount, ReadAt(t, "allowance", "", fmt.Sprintf(`"card":%q`, card)).Derived["amount"], row)
+		card := identity.NewCard(
+			flow.SampleRegion,
+			calendar.DateOf(flowtest.Friday).AddMonths(-12*row.years).AddDays(-row.days),
+			1,
+		)
+		require.Equal(
+			t,
+			row.amount,
+			flowtest.ReadAt(t, "allowance", "", fmt.Sprintf(`"card":%q`, card)).Derived["amount"],
+			row,
+		)
 	}
 
-	r := ReadAt(t, "subsistence", "means", `"heads":3,"standard":80000,"verified":100000`)
+	r := flowtest.ReadAt(t, "subsistence", "means", `"heads":3,"standard":80000,"verified":100000`)
 	require.Equal(t, int64(140_000), r.Derived["grant"])
 }
 
 func TestACopyKeepsWhatTheLawFixesInItsTemplate(t *testing.T) {
 	t.Parallel()
-	for name, change := range map[string]func(*Definition){
-		"lift":       func(d *Definition) { d.Line("vote").Open.Set["rule"] = "lift.two_thirds_heads" },
-		"assembly":   func(d *Definition) { d.Line("posted").Show.For.N = 7 },
-		"membership": func(d *Definition) { d.Line("few_in_favour").When[0].Share.Of = "attending" },
-		"resolution": func(d *Definition) { d.Line("decision_shown").Show.For.N = 7 },
+	for name, change := range map[string]func(*flow.Definition){
+		"lift":       func(d *flow.Definition) { d.Line("vote").Open.Set["rule"] = "lift.two_thirds_heads" },
+		"assembly":   func(d *flow.Definition) { d.Line("posted").Show.For.N = 7 },
+		"membership": func(d *flow.Definition) { d.Line("few_in_favour").When[0].Share.Of = "attending" },
+		"resolution": func(d *flow.Definition) { d.Line("decision_shown").Show.For.N = 7 },
 	} {
-		d := Template(name)
+		d := library.Template(name)
 		change(d)
-		require.NotEmpty(t, CheckLaw(d), name)
+		require.NotEmpty(t, checker.CheckLaw(d), name)
 	}
 }
 
 func TestBindingLeavesNoPlaceholder(t *testing.T) {
 	t.Parallel()
-	for _, name := range Templates() {
-		d := Template(name)
-		d.BindUnits([]NamedUnit{{"A", "区民政局"}, {"B", "区住房和城乡建设局"}, {"C", "区市场监督管理局"}, {"D", "区城市管理局"}})
+	for _, name := range library.Templates() {
+		d := library.Template(name)
+		d.BindUnits([]flow.NamedUnit{{"A", "区民政局"}, {"B", "区住房和城乡建设局"}, {"C", "区市场监督管理局"}, {"D", "区城市管理局"}})
 		for _, role := range d.OwnPosts() {
 			d.ReplacePost(role, procedure.StreetOffice)
 		}
@@ -113,19 +126,19 @@ func TestBindingLeavesNoPlaceholder(t *testing.T) {
 
 func TestEverydayTemplatesHaveNoFindings(t *testing.T) {
 	t.Parallel()
-	for _, d := range []*Definition{
-		Template("simple"),
-		Template("leave"),
-		Template("expenses"),
-		Template("claim"),
-		StreetTemplate("report"),
+	for _, d := range []*flow.Definition{
+		library.Template("simple"),
+		library.Template("leave"),
+		library.Template("expenses"),
+		library.Template("claim"),
+		library.StreetTemplate("report"),
 	} {
 		t.Run(d.Template, func(t *testing.T) {
 			t.Parallel()
-			proof := Check(d)
+			proof := checker.Check(d)
 			require.Empty(t, proof.Flaws)
 			require.Empty(t, proof.Doubts)
-			require.Empty(t, CheckVacancies(d.Expand(), func(r procedure.Role) bool {
+			require.Empty(t, checker.CheckVacancies(d.Expand(), func(r procedure.Role) bool {
 				return r.Level() != procedure.Department
 			}))
 		})
@@ -136,8 +149,8 @@ func TestEverydayTemplatesHaveNoFindings(t *testing.T) {
 func TestTemplatesCallObjectionsUnfoundedByOneCode(t *testing.T) {
 	t.Parallel()
 	found := 0
-	for _, name := range Templates() {
-		d := Template(name).Expand()
+	for _, name := range library.Templates() {
+		d := library.Template(name).Expand()
 		for _, l := range d.Lines() {
 			if l.ObjectionStage() == "" {
 				continue
@@ -145,7 +158,7 @@ func TestTemplatesCallObjectionsUnfoundedByOneCode(t *testing.T) {
 			for _, a := range d.Stage(l.ObjectionStage()).Answers {
 				if strings.Contains(a.Label+a.Said, "不成立") {
 					found++
-					require.Equal(t, Unfounded, a.Answer, name)
+					require.Equal(t, flow.Unfounded, a.Answer, name)
 				}
 			}
 		}
@@ -155,7 +168,7 @@ func TestTemplatesCallObjectionsUnfoundedByOneCode(t *testing.T) {
 
 func TestTheWorkflowOfATransferDoesNotGetTheMembersName(t *testing.T) {
 	t.Parallel()
-	facts := Template("transfer").Expand().Facts(Values{{Name: "member", Is: "丁一"}}, procedure.Holder{})
+	facts := library.Template("transfer").Expand().Facts(flow.Values{{Name: "member", Is: "丁一"}}, procedure.Holder{})
 	require.Contains(t, facts.Title, "丁一")
 	require.Empty(t, facts.Values.Get("member").Is)
 }

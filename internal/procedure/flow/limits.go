@@ -5,7 +5,7 @@ import (
 	"regexp"
 )
 
-// How large a definition may be. maxTasks bounds a stage with fields: each of its answers stores the whole form,
+// How large a definition may be. MaxTasks bounds a stage with fields: each of its answers stores the whole form,
 // with a row for each.
 const (
 	MaxLines   = 120

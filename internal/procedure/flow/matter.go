@@ -8,6 +8,7 @@ import (
 	"unicode/utf8"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow/internal/phrase"
 	"gongzhi/internal/slicex"
 )
 
@@ -97,7 +98,7 @@ func (d *Definition) describeTime(fact procedure.MatterFact) string {
 // askerName returns the applicant's name if a member of staff has filed the case, and otherwise "". It is also "" in a
 // procedure for residents, where staff only enter applications for other people.
 func (d *Definition) askerName(by procedure.Actor) string {
-	return textIf(by.IsStaff() && !d.Public, by.Name)
+	return phrase.If(by.IsStaff() && !d.Public, by.Name)
 }
 
 // collectMatter groups the filled fields for which isShown is true into the parts of the case's summary.
@@ -139,7 +140,7 @@ func (d *Definition) collectMatter(in procedure.MatterSource, isShown func(Field
 // period of one day also covers the field that counts its days. That count is then not shown, because it would
 // contradict a half day.
 func (d *Definition) describeDate(in procedure.MatterSource, first Field, fields []Field) procedure.MatterFact {
-	last := findFirst(fields, func(f Field) bool { return d.isDateRange(first, f) })
+	last := slicex.Locate(fields, func(f Field) bool { return d.isDateRange(first, f) })
 	if last == nil {
 		return in.Field(first.Title, first.Name)
 	}

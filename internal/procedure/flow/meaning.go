@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow/internal/phrase"
 	"gongzhi/internal/slicex"
 )
 
@@ -52,7 +53,7 @@ func (d *Definition) DeclareMeanings() {
 	d.BorrowMeanings()
 	for _, l := range d.Lines() {
 		if l.Show != nil && l.Show.Signed == "" && d.Format < MeaningsFormat {
-			l.Show.Signed = variableFor(CaseHost)
+			l.Show.Signed = VariableFor(CaseHost)
 		}
 		for i, meaning := range d.MeaningsOf(*l) {
 			l.Ask.Answers[i].Means = meaning
@@ -104,12 +105,12 @@ func (a Answer) IsConsent() bool {
 	if a.Means != "" {
 		return a.Means == MeansConsent
 	}
-	return !strings.ContainsAny(a.Label, negations) && ContainsAny(a.Label, "同意", "批准", "通过", "准予")
+	return !strings.ContainsAny(a.Label, negations) && phrase.ContainsAny(a.Label, "同意", "批准", "通过", "准予")
 }
 
 // ReadsAsRefusal reports whether the label of a has words of refusal.
 func (a Answer) ReadsAsRefusal() bool {
-	return ContainsAny(a.Label, "不同意", "不批准", "不通过", "未通过", "不予", "驳回")
+	return phrase.ContainsAny(a.Label, "不同意", "不批准", "不通过", "未通过", "不予", "驳回")
 }
 
 // canAgree reports whether a stage has an answer that consents, or one without a declared meaning whose code is Agree.

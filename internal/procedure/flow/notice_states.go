@@ -23,9 +23,9 @@ func (d *Definition) markNotices(b *hook.NoticeBoard) error {
 	for _, line := range lines {
 		around := d.EnclosingLists(line)
 		switch {
-		case slices.ContainsFunc(around, func(outer EnclosingList) bool { return outer.line.Every != nil }):
+		case slices.ContainsFunc(around, func(outer EnclosingList) bool { return outer.Line.Every != nil }):
 			b.Keep(line) // the periods so far have taken place
-		case !slices.ContainsFunc(around, func(outer EnclosingList) bool { return outer.line.Each != nil }):
+		case !slices.ContainsFunc(around, func(outer EnclosingList) bool { return outer.Line.Each != nil }):
 			b.ReplaceRepeated(line)
 			if err := d.markReturned(b, line); err != nil {
 				return err

@@ -1,4 +1,4 @@
-package flow
+package flow_test
 
 import (
 	"testing"
@@ -7,6 +7,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/library"
 	"gongzhi/internal/procedure/hook"
 )
 
@@ -29,19 +31,22 @@ func TestAReturnVoidsADisplayOnlyIfTheCaseGoesBackBeforeIt(t *testing.T) {
 		{"fund", "resolution", back("review", procedure.Rerun), true},
 		{"fund", "resolution", back("review", procedure.Straight), false},
 		{"allowance", "posted", procedure.Answered{Stage: "posted_hearing", Answer: "upheld"}, true},
-		{"lift", "posted", procedure.Answered{Stage: "mediate", Answer: AskSupplement}, true},
-		{"lift", "posted", procedure.Answered{Stage: "structure", Answer: AskSupplement}, false},
+		{"lift", "posted", procedure.Answered{Stage: "mediate", Answer: flow.AskSupplement}, true},
+		{"lift", "posted", procedure.Answered{Stage: "structure", Answer: flow.AskSupplement}, false},
 	} {
 		var events []procedure.Event
 		add := func(kind procedure.EventType, payload any) {
-			events = append(events, procedure.Event{Seq: int64(len(events)), Type: kind, Data: MustMarshal(payload)})
+			events = append(
+				events,
+				procedure.Event{Seq: int64(len(events)), Type: kind, Data: flow.MustMarshal(payload)},
+			)
 		}
 		add(procedure.StageEntered, procedure.Entered{Stage: "claim"}) // in an earlier round
 		add(procedure.NoticePosted, procedure.Posted{Notice: "n1", What: row.line, Objections: "2026-03-10"})
 		add(procedure.TaskAnswered, row.answer)
 		add(procedure.StageLeft, procedure.Left{Stage: row.answer.Stage, Answer: row.answer.Answer})
 
-		intake := hook.Intake{MarkNotices: Template(row.template).Expand().markNotices}
+		intake := hook.Intake{MarkNotices: library.Template(row.template).Expand().MarkNotices}
 		board, err := hook.NewNoticeBoard(intake, events, func() ([]procedure.Event, error) { return events, nil })
 		require.NoError(t, err)
 		assert.Equal(t, row.isVoid, len(board.Overtakings("n1")) > 0, "%+v", row)

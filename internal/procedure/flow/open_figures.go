@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow/internal/phrase"
+	"gongzhi/internal/slicex"
 )
 
 // A step can start a vote or an election as a child case. Its results, such as the number of votes cast, are called
@@ -14,7 +16,7 @@ import (
 // The procedures that report figures.
 const (
 	VoteKind     procedure.Kind = "consent"
-	electionKind procedure.Kind = "election"
+	ElectionKind procedure.Kind = "election"
 )
 
 // The names of figures.
@@ -39,7 +41,7 @@ func (l Line) FigureFields() []Field {
 			Name:   l.Name + name,
 			Title:  l.Open.Name() + "的" + title,
 			Type:   t,
-			Within: textIf(within != "", l.Name+within),
+			Within: phrase.If(within != "", l.Name+within),
 		}
 	}
 
@@ -52,7 +54,7 @@ func (l Line) FigureFields() []Field {
 	switch l.Open.Kind {
 	case VoteKind:
 		return append(common, one(figureAgreed, "同意人数", procedure.FieldNumber, figureCast))
-	case electionKind:
+	case ElectionKind:
 		return append(common, one(figureSeated, "当选人数", procedure.FieldNumber, ""),
 			one(FigureWinners, "当选人", procedure.FieldLong, ""))
 	}
@@ -67,7 +69,7 @@ func (d *Definition) FindFigure(name string) *Field {
 	if !dotted || d.Line(line) == nil {
 		return nil
 	}
-	return findFirst(d.Line(line).FigureFields(), func(f Field) bool { return f.Name == name })
+	return slicex.Locate(d.Line(line).FigureFields(), func(f Field) bool { return f.Name == name })
 }
 
 // ReadsWinners reports whether a text names those who were elected at a line. Only then do their names

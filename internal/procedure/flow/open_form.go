@@ -23,7 +23,7 @@ type ChildField struct {
 	MaxLength, MaxItems *int64
 	Minimum, Maximum    *int64
 
-	widget string `json:"-"` // its control in the layout
+	Widget string `json:"-"` // its control in the layout
 }
 
 type childChoice struct {
@@ -39,7 +39,7 @@ func ChildFields(p procedure.Procedure) map[string]ChildField {
 	// what cannot be read has no fields and no hints
 	_, _ = json.Unmarshal(p.Schema, &schema), json.Unmarshal(p.UI, &ui)
 	for name, f := range schema.Properties {
-		f.widget = ui.Widgets[name]
+		f.Widget = ui.Widgets[name]
 		for _, value := range f.Enum {
 			f.OneOf = append(f.OneOf, childChoice{Const: value})
 		}
@@ -55,8 +55,8 @@ func ChildFields(p procedure.Procedure) map[string]ChildField {
 
 // findChoice returns the choice with this code or else this title, or nil.
 func (f ChildField) findChoice(value any) *childChoice {
-	return cmp.Or(findFirst(f.OneOf, func(c childChoice) bool { return c.Const == value }),
-		findFirst(f.OneOf, func(c childChoice) bool { return c.Title == value || c.hadTitle(value) }))
+	return cmp.Or(slicex.Locate(f.OneOf, func(c childChoice) bool { return c.Const == value }),
+		slicex.Locate(f.OneOf, func(c childChoice) bool { return c.Title == value || c.hadTitle(value) }))
 }
 
 // ToChildValue converts a parent's value for a field of the child procedure p: the title of a choice becomes its code.
@@ -78,10 +78,10 @@ var unitWidgets = map[string]procedure.Level{
 }
 
 // IsUnit reports whether the field chooses one or several units.
-func (f ChildField) IsUnit() bool { return unitWidgets[f.widget] != "" }
+func (f ChildField) IsUnit() bool { return unitWidgets[f.Widget] != "" }
 
 // SelectsUnitsAt reports whether the field chooses units of this level.
-func (f ChildField) SelectsUnitsAt(level procedure.Level) bool { return unitWidgets[f.widget] == level }
+func (f ChildField) SelectsUnitsAt(level procedure.Level) bool { return unitWidgets[f.Widget] == level }
 
 // Accepts reports whether the field can hold a decoded JSON value.
 func (f ChildField) Accepts(value any) bool {
@@ -97,7 +97,7 @@ func (f ChildField) Accepts(value any) bool {
 			within(v, f.Minimum, f.Maximum) &&
 			(len(f.OneOf) == 0 || f.findChoice(v) != nil)
 	case string:
-		if f.Format == "date" || f.widget == "date" {
+		if f.Format == "date" || f.Widget == "date" {
 			_, err := calendar.ParseDate(v)
 			return err == nil
 		}

@@ -10,6 +10,7 @@ import (
 	"unicode/utf8"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow/internal/phrase"
 	"gongzhi/internal/slicex"
 	"gongzhi/rules"
 )
@@ -23,7 +24,7 @@ const FileChild procedure.Answer = "file"
 
 // Name returns the title of the step, or else a default: 表决 (vote), 选举 (election) or 子办件 (child case).
 func (o Open) Name() string {
-	return cmp.Or(o.Title, map[procedure.Kind]string{VoteKind: "表决", electionKind: "选举"}[o.Kind], "子办件")
+	return cmp.Or(o.Title, map[procedure.Kind]string{VoteKind: "表决", ElectionKind: "选举"}[o.Kind], "子办件")
 }
 
 // StartStage returns the stage in which an official files the child case of the `open` step with the given name.
@@ -129,7 +130,7 @@ func UntypableFields(child procedure.Procedure) []string {
 	private, _ := child.Private() // a layout that cannot be read has none
 	var names []string
 	for name, f := range ChildFields(child) {
-		if _, is := private[name]; is || strings.HasPrefix(f.widget, string(procedure.FieldFile)) {
+		if _, is := private[name]; is || strings.HasPrefix(f.Widget, string(procedure.FieldFile)) {
 			names = append(names, name)
 		}
 	}
@@ -170,12 +171,12 @@ func (f ChildField) formatValue(value any, unitName func(string) string) string 
 	case bool:
 		return map[bool]string{true: "是", false: "否"}[v]
 	case float64:
-		if f.widget == "money" {
+		if f.Widget == "money" {
 			return rules.Yuan(int64(v)) + " 元"
 		}
 		return strconv.FormatInt(int64(v), 10)
 	case []any:
-		return joinWords(v, func(one any) string { return f.formatValue(one, unitName) })
+		return phrase.Join(v, func(one any) string { return f.formatValue(one, unitName) })
 	case string:
 		if c := f.findChoice(v); c != nil {
 			return cmp.Or(c.Title, v)
@@ -206,7 +207,7 @@ func (d *Definition) describeChildInputs(o Open) []string {
 	child := d.Children[o.Kind]
 	fields := ChildFields(child)
 	list := func(names []string, from func(theirs string) string) string {
-		return joinWords(names, func(theirs string) string {
+		return phrase.Join(names, func(theirs string) string {
 			return from(theirs) + " → " + cmp.Or(fields[theirs].Title, theirs)
 		})
 	}

@@ -5,10 +5,12 @@ import (
 	"slices"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow/internal/phrase"
+	"gongzhi/internal/slicex"
 )
 
 // Since format 9, a stage declares what it does with money. It approves with an answer that means consent, unless it
-// only advises, and it pays what its Payment names. This file checks and compiles these declarations.
+// only advises, and it pays what its Payment names. This file compiles these declarations.
 
 // DeclaresMoney reports whether some stage advises or has a Payment. Then no title or label is read for its meaning
 // about money.
@@ -44,7 +46,7 @@ func (d *Definition) PayeeFields() (names []string) {
 			continue
 		}
 		for _, name := range d.compilePayment(l.Ask.Payment).Recipients() {
-			names = appendMissing(names, name)
+			names = slicex.AppendMissing(names, name)
 		}
 	}
 	return names
@@ -70,15 +72,15 @@ func (r *FormReader) checkBanks() {
 func (d *Definition) describeMoneyRole(s *Stage) []string {
 	p := s.Payment
 	if p == nil {
-		return []string{textIf(s.Advises, "仅提供意见")}
+		return []string{phrase.If(s.Advises, "仅提供意见")}
 	}
 	return []string{
 		"付款",
-		textIf(p.Amount != "", "金额为"+d.FieldDisplayName(p.Amount)),
-		textIf(p.Limit != "", "以批准的"+d.FieldDisplayName(p.Limit)+"为限"),
-		textIf(len(p.Payees) > 0, "收款人为"+joinWords(p.Payees, d.FieldDisplayName)),
-		textIf(p.Bank != "", "开户银行为"+d.FieldDisplayName(p.Bank)),
-		textIf(len(p.Accounts) > 0, "账号为"+joinWords(p.Accounts, d.FieldDisplayName)),
-		textIf(len(p.Until) > 0, "停发日期为"+joinWords(p.Until, d.FieldDisplayName)),
+		phrase.If(p.Amount != "", "金额为"+d.FieldDisplayName(p.Amount)),
+		phrase.If(p.Limit != "", "以批准的"+d.FieldDisplayName(p.Limit)+"为限"),
+		phrase.If(len(p.Payees) > 0, "收款人为"+phrase.Join(p.Payees, d.FieldDisplayName)),
+		phrase.If(p.Bank != "", "开户银行为"+d.FieldDisplayName(p.Bank)),
+		phrase.If(len(p.Accounts) > 0, "账号为"+phrase.Join(p.Accounts, d.FieldDisplayName)),
+		phrase.If(len(p.Until) > 0, "停发日期为"+phrase.Join(p.Until, d.FieldDisplayName)),
 	}
 }

@@ -9,7 +9,7 @@ import (
 )
 
 // This file finds the stages of a definition that record a payment, and the form fields that hold its amount and its
-// payee. It also warns the definition's author of unsafe payments, such as a sum that can be raised after its approval.
+// payee.
 //
 // A definition is a procedure that a district has written as data. Its steps are lines, and a line with an Ask is a
 // stage, at which somebody answers. A field of its form is entered at the line that Field.At names, or at the filing if
@@ -25,7 +25,7 @@ func (s *Stage) RecordsPayment() bool {
 	return s != nil && slices.ContainsFunc(s.Answers, func(a Answer) bool { return a.Pays })
 }
 
-// CanPay is like recordsPayment, but also accepts a stage that only has an answer with the code procedure.Paid. The
+// CanPay is like RecordsPayment, but also accepts a stage that only has an answer with the code procedure.Paid. The
 // format in which definitions are stored has numbered versions, and many that were written before version 6 mark a
 // payment by that code alone.
 func (s *Stage) CanPay() bool {

@@ -90,7 +90,7 @@ func (t *Track) Move(list []Line, next Walk, r Result) {
 
 // FindDone returns what the track remembers of a line that is done, or nil.
 func (t *Track) FindDone(line string) *Done {
-	return findFirst(t.Done, func(d Done) bool { return d.Line == line })
+	return slicex.Locate(t.Done, func(d Done) bool { return d.Line == line })
 }
 
 // PassedIndexes returns the indexes of the lines that led to the walk's position or end, in order.
@@ -104,5 +104,5 @@ func (t *Track) PassedIndexes() (places []int) {
 
 // Clock returns the running clock with the given name, or nil.
 func (p Position) Clock(name string) *RunningClock {
-	return findFirst(p.Clocks, func(k RunningClock) bool { return k.Name == name })
+	return slicex.Locate(p.Clocks, func(k RunningClock) bool { return k.Name == name })
 }

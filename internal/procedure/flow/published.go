@@ -9,6 +9,8 @@ import (
 
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/finance"
+	"gongzhi/internal/procedure/flow/internal/phrase"
+	"gongzhi/internal/slicex"
 )
 
 // Published is one version of a definition in a district. It is immutable; a case keeps the version it started with.
@@ -159,7 +161,7 @@ func (d *Definition) layoutHints() map[string]any {
 			sections = append(sections, section{Title: title})
 		}
 
-		s := findFirst(sections, func(s section) bool { return s.Title == title })
+		s := slicex.Locate(sections, func(s section) bool { return s.Title == title })
 		s.Fields = append(s.Fields, f.Name)
 		if w := d.widget(f); w != "" {
 			widgets[f.Name] = w
@@ -242,7 +244,7 @@ func (f Field) widget() string {
 	case procedure.FieldLong:
 		return "textarea"
 	case procedure.FieldNumber:
-		return textIf(f.Places != 0 || f.Unit != "" || f.Least != 0, "decimal")
+		return phrase.If(f.Places != 0 || f.Unit != "" || f.Least != 0, "decimal")
 	case procedure.FieldRows:
 		return procedure.WidgetTable
 	case procedure.FieldMoney, procedure.FieldDate, procedure.FieldFile, procedure.FieldID, procedure.FieldAccount:
@@ -256,7 +258,7 @@ func (f Field) widget() string {
 // widget is Field.widget, except that a field which names a register's row gets the control that
 // suggests existing names.
 func (d *Definition) widget(f Field) string {
-	e := findFirst(d.RegisterEntries(), func(e Entry) bool { return e.Fields[0] == f.Name && d.mergesByName(e) })
+	e := slicex.Locate(d.RegisterEntries(), func(e Entry) bool { return e.Fields[0] == f.Name && d.mergesByName(e) })
 	if e != nil && !f.HasChoices() {
 		return "register:" + e.Register
 	}

@@ -72,15 +72,15 @@ func (d *Definition) markSoleApprovals(p *procedure.Procedure) {
 func (d *Definition) canApproveAlone(stage string, isIndependent func(*Line) bool) bool {
 	g := NewControlGraph(d, nil)
 	closed := func(a Arc) bool {
-		l := a.from.line
+		l := a.From.Line
 		if a.done && (isIndependent(l) || IsApproval(l)) {
 			return true
 		}
 		returnsFromCorrection := a.returns && l.Ask.Corrects
-		return returnsFromCorrection && !slices.Contains(l.Ask.Back, a.to.line.Name)
+		return returnsFromCorrection && !slices.Contains(l.Ask.Back, a.To.Line.Name)
 	}
-	needsConsent := func(v *Vertex) bool { return IsApproval(v.line) && v.line.Unapproved == "" }
-	return g.Search("", closed).Find(stage) != nil && slices.ContainsFunc(g.Search(stage, closed).order, needsConsent)
+	needsConsent := func(v *Vertex) bool { return IsApproval(v.Line) && v.Line.Unapproved == "" }
+	return g.Search("", closed).Find(stage) != nil && slices.ContainsFunc(g.Search(stage, closed).Order, needsConsent)
 }
 
 // ExcludesFiler reports whether the filer is recused from a stage, in whichever post he has filed.

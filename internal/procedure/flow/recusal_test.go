@@ -1,4 +1,4 @@
-package flow
+package flow_test
 
 import (
 	"testing"
@@ -6,15 +6,19 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/checker"
+	"gongzhi/internal/procedure/flow/flowtest"
+	"gongzhi/internal/procedure/flow/library"
 )
 
 func TestAStageOfTheFilingPostThatApprovesExcludesTheApplicant(t *testing.T) {
 	t.Parallel()
-	approve := []Answer{{Answer: procedure.Agree, Label: "同意"}, {Answer: "a1", Label: "不同意", Then: "no"}}
-	work := []Answer{{Answer: "done", Label: "已办好"}}
+	approve := []flow.Answer{{Answer: procedure.Agree, Label: "同意"}, {Answer: "a1", Label: "不同意", Then: "no"}}
+	work := []flow.Answer{{Answer: "done", Label: "已办好"}}
 	for name, row := range map[string]struct {
 		post     procedure.Role
-		answers  []Answer
+		answers  []flow.Answer
 		followed bool // by another post
 		judges   bool
 	}{
@@ -38,25 +42,25 @@ func TestAStageOfTheFilingPostThatApprovesExcludesTheApplicant(t *testing.T) {
 		},
 		"its refusal ends as completed": {
 			post:     procedure.StreetOffice,
-			answers:  []Answer{{Answer: "a1", Label: "批准"}, {Answer: "a2", Label: "不批准", Then: "told"}},
+			answers:  []flow.Answer{{Answer: "a1", Label: "批准"}, {Answer: "a2", Label: "不批准", Then: "told"}},
 			followed: true,
 			judges:   true,
 		},
 		"it chooses between two ends": {
 			post:     procedure.StreetOffice,
-			answers:  []Answer{{Answer: "a1", Label: "发放"}, {Answer: "a2", Label: "缓发", Then: "told"}},
+			answers:  []flow.Answer{{Answer: "a1", Label: "发放"}, {Answer: "a2", Label: "缓发", Then: "told"}},
 			followed: false,
 			judges:   true,
 		},
 		"it agrees under another code": {
 			post:     procedure.StreetOffice,
-			answers:  []Answer{{Answer: "a1", Label: "批准"}},
+			answers:  []flow.Answer{{Answer: "a1", Label: "批准"}},
 			followed: false,
 			judges:   true,
 		},
 		"work that may be given up": {
 			post:     procedure.StreetOffice,
-			answers:  []Answer{work[0], {Answer: "a2", Label: "不再办理", Then: "told"}},
+			answers:  []flow.Answer{work[0], {Answer: "a2", Label: "不再办理", Then: "told"}},
 			followed: true,
 			judges:   false,
 		},
@@ -79,26 +83,29 @@ func TestAStageOfTheFilingPostThatApprovesExcludesTheApplicant(t *testing.T) {
 			judges:   false,
 		},
 	} {
-		d := Definition{
+		d := flow.Definition{
 			Starts: []procedure.Role{row.post},
-			Order: []Line{
-				{Name: "first", Ask: &Stage{Who: Who{Role: row.post, At: "initiator"}, Answers: row.answers}},
+			Order: []flow.Line{
+				{Name: "first", Ask: &flow.Stage{Who: flow.Who{Role: row.post, At: "initiator"}, Answers: row.answers}},
 			},
 		}
 
 		if row.followed {
-			d.Order = append(d.Order, Line{
+			d.Order = append(d.Order, flow.Line{
 				Name: "second",
-				Ask:  &Stage{Who: Who{Role: procedure.StreetHead, At: "streets"}, Answers: approve},
+				Ask:  &flow.Stage{Who: flow.Who{Role: procedure.StreetHead, At: "streets"}, Answers: approve},
 			})
 		}
 
-		d.Order = append(d.Order, Line{
+		d.Order = append(d.Order, flow.Line{
 			Name: "yes",
-			End:  &End{State: procedure.Completed},
-		}, Line{Name: "no", End: &End{State: procedure.Rejected}})
-		d.Order = append(d.Order, Line{Name: "told", Copy: &Copy{Who: Who{Role: procedure.StreetHead, At: "streets"}}},
-			Line{Name: "closed", End: &End{State: procedure.Completed}})
+			End:  &flow.End{State: procedure.Completed},
+		}, flow.Line{Name: "no", End: &flow.End{State: procedure.Rejected}})
+		d.Order = append(
+			d.Order,
+			flow.Line{Name: "told", Copy: &flow.Copy{Who: flow.Who{Role: procedure.StreetHead, At: "streets"}}},
+			flow.Line{Name: "closed", End: &flow.End{State: procedure.Completed}},
+		)
 		p := d.Procedure()
 		require.Equal(t, row.judges, p.ExcludesApplicant(p.Stages[0], row.post), name)
 	}
@@ -119,7 +126,7 @@ func TestAFirstCheckExcludesWhoFiledInAnotherPost(t *testing.T) {
 		{"deliberation", "defeated", procedure.PartySecretary, false},
 		{"fund", "shortlist", procedure.CommunityDirector, false},
 	} {
-		p := Template(row.template).Procedure()
+		p := library.Template(row.template).Procedure()
 		s, _ := p.Stage(row.stage)
 		require.Equal(t, row.excluded, p.ExcludesApplicant(s, row.filedAs), row)
 	}
@@ -128,20 +135,23 @@ func TestAFirstCheckExcludesWhoFiledInAnotherPost(t *testing.T) {
 // One person may hold all the posts that can file a case, so a stage of one of them is no second opinion.
 func TestAnApprovalThatOnlyFilingPostsFollowExcludesTheApplicant(t *testing.T) {
 	t.Parallel()
-	approve := []Answer{{Answer: procedure.Agree, Label: "同意"}, {Answer: "a1", Label: "不同意", Then: "no"}}
-	d := Definition{
+	approve := []flow.Answer{{Answer: procedure.Agree, Label: "同意"}, {Answer: "a1", Label: "不同意", Then: "no"}}
+	d := flow.Definition{
 		Starts: []procedure.Role{procedure.CommunityDirector, procedure.PartySecretary},
-		Order: []Line{
-			{Name: "first", Ask: &Stage{Who: Who{Role: procedure.PartySecretary, At: "communities"}, Answers: approve}},
+		Order: []flow.Line{
+			{
+				Name: "first",
+				Ask:  &flow.Stage{Who: flow.Who{Role: procedure.PartySecretary, At: "communities"}, Answers: approve},
+			},
 			{
 				Name: "work",
-				Ask: &Stage{
-					Who:     Who{Role: procedure.CommunityDirector, At: "communities"},
-					Answers: []Answer{{Answer: "done", Label: "已办好"}},
+				Ask: &flow.Stage{
+					Who:     flow.Who{Role: procedure.CommunityDirector, At: "communities"},
+					Answers: []flow.Answer{{Answer: "done", Label: "已办好"}},
 				},
 			},
-			{Name: "yes", End: &End{State: procedure.Completed}},
-			{Name: "no", End: &End{State: procedure.Rejected}},
+			{Name: "yes", End: &flow.End{State: procedure.Completed}},
+			{Name: "no", End: &flow.End{State: procedure.Rejected}},
 		},
 	}
 
@@ -155,14 +165,14 @@ func TestAnApprovalThatOnlyFilingPostsFollowExcludesTheApplicant(t *testing.T) {
 func TestACorrectionThatMayBeGivenUpStaysWithTheApplicant(t *testing.T) {
 	t.Parallel()
 	for corrects, excluded := range map[bool]bool{true: false, false: true} {
-		d := Definition{
+		d := flow.Definition{
 			Starts: []procedure.Role{procedure.CommunityDirector},
-			Order: []Line{
+			Order: []flow.Line{
 				{
 					Name: "review",
-					Ask: &Stage{
-						Who: Who{Role: procedure.StreetOffice, At: "streets"},
-						Answers: []Answer{
+					Ask: &flow.Stage{
+						Who: flow.Who{Role: procedure.StreetOffice, At: "streets"},
+						Answers: []flow.Answer{
 							{Answer: procedure.Agree, Label: "同意", Then: "yes"},
 							{Answer: "a1", Label: "要求补正"},
 						},
@@ -170,17 +180,17 @@ func TestACorrectionThatMayBeGivenUpStaysWithTheApplicant(t *testing.T) {
 				},
 				{
 					Name: "fix",
-					Ask: &Stage{
-						Who:      Who{Role: procedure.CommunityDirector, At: "initiator"},
+					Ask: &flow.Stage{
+						Who:      flow.Who{Role: procedure.CommunityDirector, At: "initiator"},
 						Corrects: corrects,
-						Answers: []Answer{
+						Answers: []flow.Answer{
 							{Answer: "a1", Label: "提交", Then: "review"},
 							{Answer: "a2", Label: "放弃申请", Then: "no"},
 						},
 					},
 				},
-				{Name: "yes", End: &End{State: procedure.Completed}},
-				{Name: "no", End: &End{State: procedure.Rejected}},
+				{Name: "yes", End: &flow.End{State: procedure.Completed}},
+				{Name: "no", End: &flow.End{State: procedure.Rejected}},
 			},
 		}
 		p := d.Procedure()
@@ -191,17 +201,20 @@ func TestACorrectionThatMayBeGivenUpStaysWithTheApplicant(t *testing.T) {
 // A correction leads back only to lines that the case has passed, so it is no way around the second approval.
 func TestAFirstCheckThatCanAskForACorrectionStaysWithTheFiler(t *testing.T) {
 	t.Parallel()
-	d, first := NewApplication(), NewApproval("first")
-	first.Ask.Who, first.Ask.Supplement = Who{Role: procedure.CommunityDirector, At: "communities"}, &Supplement{}
-	Insert(d, "review", first)
-	Insert(d, "done", Line{Name: "decision", Issue: &Issue{Title: "决定书", Text: "{reason}"}})
+	d, first := flowtest.NewApplication(), flowtest.NewApproval("first")
+	first.Ask.Who, first.Ask.Supplement = flow.Who{
+		Role: procedure.CommunityDirector,
+		At:   "communities",
+	}, &flow.Supplement{}
+	flowtest.Insert(d, "review", first)
+	flowtest.Insert(d, "done", flow.Line{Name: "decision", Issue: &flow.Issue{Title: "决定书", Text: "{reason}"}})
 	isRecused := func() bool {
 		p := d.Procedure()
 		s, _ := p.Stage("first")
 		return p.ExcludesApplicant(s, procedure.CommunityDirector)
 	}
-	require.Empty(t, Check(d).Flaws)
+	require.Empty(t, checker.Check(d).Flaws)
 	require.False(t, isRecused())
-	d.Line("review").When = []Test{{Of: "minor", Is: []string{Yes}}}
+	d.Line("review").When = []flow.Test{{Of: "minor", Is: []string{flow.Yes}}}
 	require.True(t, isRecused())
 }

@@ -1,4 +1,4 @@
-package flow
+package flow_test
 
 import (
 	"cmp"
@@ -17,6 +17,11 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/checker"
+	"gongzhi/internal/procedure/flow/flowtest"
+	"gongzhi/internal/procedure/flow/internal/phrase"
+	"gongzhi/internal/procedure/flow/yamlfile"
 )
 
 var updatesReference = flag.Bool("update", false, "write the reference of the format anew")
@@ -41,30 +46,30 @@ const referenceHead = "# Reference of the definition format\n\n" +
 // other type stand below the one key that has it.
 func referenceSections() (sections []reflect.Type) {
 	for _, value := range []any{
-		Definition{},
-		Field{},
-		Line{},
-		Stage{},
-		Answer{},
-		Who{},
-		Test{},
-		Period{},
+		flow.Definition{},
+		flow.Field{},
+		flow.Line{},
+		flow.Stage{},
+		flow.Answer{},
+		flow.Who{},
+		flow.Test{},
+		flow.Period{},
 		procedure.Basis{},
-		Clock{},
-		Act{},
-		Each{},
-		Every{},
-		Notice{},
-		Copy{},
-		Wait{},
-		Entry{},
-		Open{},
-		Call{},
-		Issue{},
-		End{},
-		Gap{},
-		NamedUnit{},
-		NamedPerson{},
+		flow.Clock{},
+		flow.Act{},
+		flow.Each{},
+		flow.Every{},
+		flow.Notice{},
+		flow.Copy{},
+		flow.Wait{},
+		flow.Entry{},
+		flow.Open{},
+		flow.Call{},
+		flow.Issue{},
+		flow.End{},
+		flow.Gap{},
+		flow.NamedUnit{},
+		flow.NamedPerson{},
 	} {
 		sections = append(sections, reflect.TypeOf(value))
 	}
@@ -81,7 +86,7 @@ func readExample(t *testing.T, verb string) string {
 
 // listVerbs returns the keys of a line from ask on.
 func listVerbs() (verbs []string) {
-	for _, f := range reflect.VisibleFields(reflect.TypeFor[Line]()) {
+	for _, f := range reflect.VisibleFields(reflect.TypeFor[flow.Line]()) {
 		if f.Name == "Ask" || len(verbs) > 0 {
 			verbs = append(verbs, keyOfField(f))
 		}
@@ -102,16 +107,16 @@ func TestTheExamplesOfTheReferencePassTheChecker(t *testing.T) {
 	_, first, _ := strings.Cut(string(guide), "```yaml\n")
 	first, _, _ = strings.Cut(first, "```")
 	for _, verb := range listVerbs() {
-		d, err := Read([]byte(first))
+		d, err := yamlfile.Read([]byte(first))
 		require.NoError(t, err)
 		example := readExample(t, verb)
 		require.Contains(t, example, verb+":")
-		more, err := Read([]byte("format: 7\n" + example))
+		more, err := yamlfile.Read([]byte("format: 7\n" + example))
 		require.NoError(t, err, verb)
 		d.Form, d.Clocks = append(d.Form, more.Form...), more.Clocks
-		Insert(d, "done", more.Order...)
-		require.Empty(t, Check(d).Flaws, verb)
-		_, err = Publish(d.Text(), "XW", "xw-own", 1)
+		flowtest.Insert(d, "done", more.Order...)
+		require.Empty(t, checker.Check(d).Flaws, verb)
+		_, err = flow.Publish(d.Text(), "XW", "xw-own", 1)
 		require.NoError(t, err, verb)
 	}
 }
@@ -244,8 +249,8 @@ func (r *reference) listKeys(object reflect.Type, indent string) string {
 			continue
 		}
 
-		isVerb := object == reflect.TypeFor[Line]() && slices.Contains(listVerbs(), key)
-		example := textIf(isVerb, " ([example](../internal/procedure/flow/testdata/verbs/"+key+".yaml))")
+		isVerb := object == reflect.TypeFor[flow.Line]() && slices.Contains(listVerbs(), key)
+		example := phrase.If(isVerb, " ([example](../internal/procedure/flow/testdata/verbs/"+key+".yaml))")
 		fmt.Fprintf(&items, "%s- %s: %s%s.\n%s", indent, head, words, example, values)
 		inner := elementOf(f.Type)
 		if inner.Kind() == reflect.Struct && !slices.Contains(referenceSections(), inner) {
@@ -253,7 +258,7 @@ func (r *reference) listKeys(object reflect.Type, indent string) string {
 		}
 	}
 
-	return textIf(len(obvious) > 0, indent+"- "+strings.Join(obvious, ", ")+"\n") + items.String()
+	return phrase.If(len(obvious) > 0, indent+"- "+strings.Join(obvious, ", ")+"\n") + items.String()
 }
 
 // isObvious reports whether a description only repeats a usual key, as "of the step" does for a title.
@@ -283,7 +288,7 @@ func (r *reference) describeKey(owner reflect.Type, f reflect.StructField) strin
 	for _, lead := range []string{":", " is", " are"} {
 		rest = strings.TrimPrefix(rest, lead+" ")
 	}
-	return strings.TrimSpace(rest) + textIf(tag != "", "; "+tag)
+	return strings.TrimSpace(rest) + phrase.If(tag != "", "; "+tag)
 }
 
 // describeValues returns a list of the values of an enumeration, or "" if none of their constants has a comment.
@@ -293,17 +298,17 @@ func (r *reference) describeValues(f reflect.StructField, indent string) string 
 	for value := range strings.SplitSeq(f.Tag.Get("enum"), ",") {
 		comment := r.comments[f.Type.String()+"="+value]
 		hasComment = hasComment || comment != ""
-		fmt.Fprintf(&list, "%s- `%s`%s\n", indent, value, textIf(comment != "", ": "+comment))
+		fmt.Fprintf(&list, "%s- `%s`%s\n", indent, value, phrase.If(comment != "", ": "+comment))
 	}
-	return textIf(hasComment, list.String())
+	return phrase.If(hasComment, list.String())
 }
 
 // nameKey returns a key with its type. hasValues says that its values are listed below it, which makes
 // the type needless.
 func nameKey(f reflect.StructField, hasValues bool) string {
-	bold := textIf(!strings.Contains(f.Tag.Get("json"), ",omit"), "**")
+	bold := phrase.If(!strings.Contains(f.Tag.Get("json"), ",omit"), "**")
 	typeName := describeType(f.Type, f.Tag.Get("enum"))
-	return bold + "`" + keyOfField(f) + "`" + bold + textIf(typeName != "text" && !hasValues, " ("+typeName+")")
+	return bold + "`" + keyOfField(f) + "`" + bold + phrase.If(typeName != "text" && !hasValues, " ("+typeName+")")
 }
 
 // elementOf returns the type behind pointers and lists.

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow/internal/phrase"
 )
 
 // This file checks whether the stored form of a running case still fits when the case is moved to another version of
@@ -185,7 +186,7 @@ func describeNewReaders(from, to *Definition) (all []string) {
 		})
 		if len(fields) > 0 {
 			all = append(all,
-				joinWords(l.Ask.Starters(), to.DescribeWho)+"在「"+l.Ask.Title+"」可查看保密的"+QuoteTitles(fields))
+				phrase.Join(l.Ask.Starters(), to.DescribeWho)+"在「"+l.Ask.Title+"」可查看保密的"+QuoteTitles(fields))
 		}
 	}
 	return all

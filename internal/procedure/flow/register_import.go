@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
 )
 
 // A register is a table that cases write rows into, but rows can also be imported without a case. This file tells the
@@ -27,8 +28,8 @@ func (d *Definition) Registers() (all []Written) {
 		var fields, states []string
 		for _, step := range entries {
 			if step.Register == e.Register && d.HasColumns(step) && step.Fields[0] == e.Fields[0] {
-				fields = appendMissing(fields, step.Fields...)
-				states = appendMissing(states, step.State, step.Otherwise)
+				fields = slicex.AppendMissing(fields, step.Fields...)
+				states = slicex.AppendMissing(states, step.State, step.Otherwise)
 			}
 		}
 		e.Fields, e.State = fields, ""

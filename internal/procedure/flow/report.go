@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow/internal/phrase"
 	"gongzhi/internal/slicex"
 )
 
@@ -47,8 +48,8 @@ func (d *Definition) SetOnReopening(field string) bool {
 
 // titlePrefix returns the marks that begin the title of an urgent or a reopened case, or "".
 func (d *Definition) titlePrefix(form Values) string {
-	return textIf(d.IsUrgent(form), "【紧急】") +
-		textIf(d.Reopen != nil && form.Get(d.Reopen.Mark).Is != "", reopenedPrefix)
+	return phrase.If(d.IsUrgent(form), "【紧急】") +
+		phrase.If(d.Reopen != nil && form.Get(d.Reopen.Mark).Is != "", reopenedPrefix)
 }
 
 // Class holds the facts of a form that decide who sees the case and how urgent it is.
@@ -142,13 +143,13 @@ func (d *Definition) addReportingStatements(all *statements) {
 	}
 	all.add("11", "居民要求重办", words)
 	all.add("13", "待分派",
-		textIf(d.Triage != "", "对接系统未提供的字段由首个环节补填，并勾选"+d.FieldDisplayName(d.Triage)))
+		phrase.If(d.Triage != "", "对接系统未提供的字段由首个环节补填，并勾选"+d.FieldDisplayName(d.Triage)))
 }
 
 func (d *Definition) describeRevisionOrJoin(a Answer) []string {
 	switch {
 	case len(a.Revises) > 0:
-		return []string{"更正" + joinWords(a.Revises, d.FieldDisplayName)}
+		return []string{"更正" + phrase.Join(a.Revises, d.FieldDisplayName)}
 	case a.Joins:
 		return []string{"随所并入的办件办结；撤销并案时"}
 	}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow/internal/phrase"
 )
 
 // Residents can act in a running case in two ways. The applicant can correct the application on request (补正), and
@@ -96,7 +97,7 @@ func (d *Definition) DescribeRequest(stage string, answer procedure.Answer) stri
 	if s == nil || s.Answer(answer) == nil {
 		return ""
 	}
-	return textIf(s.Answer(answer).settlesRequest(), "（"+s.Title+"）")
+	return phrase.If(s.Answer(answer).settlesRequest(), "（"+s.Title+"）")
 }
 
 // RoutingFields returns the fields in d.Discreet and d.Concerned. They decide who may see the case, so a resident

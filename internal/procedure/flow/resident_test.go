@@ -1,4 +1,4 @@
-package flow
+package flow_test
 
 import (
 	"testing"
@@ -6,6 +6,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/library"
 )
 
 func TestAResidentReadsAPhaseWithoutVariables(t *testing.T) {
@@ -15,7 +17,7 @@ func TestAResidentReadsAPhaseWithoutVariables(t *testing.T) {
 		"发放中，每月 {amount}": "已批准，正在执行。",
 		"每月发放 {amount}":   "已批准，正在执行。",
 	} {
-		d := Template("allowance")
+		d := library.Template("allowance")
 		d.Line("running").Phase = phase
 		require.Equal(t, words, d.DescribeExecution())
 	}
@@ -23,9 +25,9 @@ func TestAResidentReadsAPhaseWithoutVariables(t *testing.T) {
 
 func TestWithoutMeaningsAResidentReadsNoPhaseAndEveryStep(t *testing.T) {
 	t.Parallel()
-	d := Definition{
-		Order: []Line{
-			{Name: "street", Ask: &Stage{Answers: []Answer{{Answer: "longer", Aside: true}}}},
+	d := flow.Definition{
+		Order: []flow.Line{
+			{Name: "street", Ask: &flow.Stage{Answers: []flow.Answer{{Answer: "longer", Aside: true}}}},
 			{Phase: "已批准，列入重点核查"},
 		},
 	}
@@ -36,7 +38,7 @@ func TestWithoutMeaningsAResidentReadsNoPhaseAndEveryStep(t *testing.T) {
 
 func TestARequestForTimeIsInternal(t *testing.T) {
 	t.Parallel()
-	d := Template("report")
+	d := library.Template("report")
 	require.True(t, d.IsInternal("street", "longer"))
 	require.True(t, d.IsInternal("extension", procedure.NoAnswer))
 	require.True(t, d.IsInternal("extension", procedure.Object))

@@ -369,7 +369,7 @@ func (d *Definition) LinesDecidedBy(name string) (names []string) {
 
 	const holds, fails = 1, 2 // bits
 	g := NewControlGraph(d, nil)
-	reachedIf := map[string]int{name: holds, g.after[name]: fails}
+	reachedIf := map[string]int{name: holds, g.After[name]: fails}
 	for _, l := range lines[slices.Index(lines, first):] {
 		results := reachedIf[l.Name]
 		if results == holds || results == fails {
@@ -377,7 +377,7 @@ func (d *Definition) LinesDecidedBy(name string) (names []string) {
 		}
 		g.addExits(l, func(to string, _ procedure.Answer, _ bool) { reachedIf[to] |= results })
 		if l != first && len(l.When) > 0 {
-			reachedIf[g.after[l.Name]] |= results
+			reachedIf[g.After[l.Name]] |= results
 		}
 	}
 

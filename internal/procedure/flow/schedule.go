@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow/internal/phrase"
 )
 
 // This file handles procedures whose cases are filed automatically every month, quarter or year.
@@ -125,7 +126,7 @@ func (d *Definition) describeSchedule() string {
 	}[s.Every]
 	units := "每个" + d.ScheduledPost().Role.Level().Title()
 	if len(s.Units) > 0 {
-		units = joinWords(s.Units, func(u NamedUnit) string { return u.Name })
+		units = phrase.Join(s.Units, func(u NamedUnit) string { return u.Name })
 	}
 
 	return fmt.Sprintf("%s%s %d 日，为%s各发起一件；%s填入%s，%s填入单位",

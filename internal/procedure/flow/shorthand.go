@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow/internal/phrase"
 )
 
 // A shorthand is a single setting that stands for a common pattern of steps. There are three: returning the application
@@ -91,5 +92,5 @@ func (d *Definition) describeSupplement(l Line) string {
 // describeHearing returns the clause on a Hearing that follows the description of its display.
 func (d *Definition) describeHearing(h *Hearing) string {
 	return "；有异议的，期满后由" + d.DescribeWho(h.Who) + "在 " + d.describePeriods(h.periods()) + "内核查" +
-		textIf(h.Then != "", "，成立的退回"+d.DisplayName(h.Then)) + textIf(h.Refuses != "", "，也可不予批准")
+		phrase.If(h.Then != "", "，成立的退回"+d.DisplayName(h.Then)) + phrase.If(h.Refuses != "", "，也可不予批准")
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
 )
 
 // A stage can be set to move on when nobody answers in time, which is called silence. Silence must not approve an
@@ -26,7 +27,7 @@ func (d *Definition) SilenceConsents(stage string, values Values) *Answer {
 	granting := slices.DeleteFunc(slices.Clone(own.Ask.Answers), func(a Answer) bool {
 		return a.Danger || a.Means == MeansRefusal || a.Answer == procedure.Object || !g.canComplete(a, nil)
 	})
-	explicit := findFirst(granting, Answer.IsConsent)
+	explicit := slicex.Locate(granting, Answer.IsConsent)
 	if len(granting) == 0 || (len(granting) == len(own.Ask.Answers) && len(own.Ask.Back) == 0 && explicit == nil) {
 		return nil // the stage is no approval
 	}
@@ -39,7 +40,7 @@ func (d *Definition) SilenceConsents(stage string, values Values) *Answer {
 		case reached == own || (!IsApproval(reached) && !isDecision(reached)):
 		case own.Ask.Coauthor && !IsApproval(reached):
 		case slices.ContainsFunc(granting, leadsThere):
-			return findFirst(granting, leadsThere)
+			return slicex.Locate(granting, leadsThere)
 		case IsApproval(reached) ||
 			!slices.ContainsFunc(granting, func(a Answer) bool { return g.canComplete(a, reached) }):
 			return cmp.Or(explicit, &granting[0])

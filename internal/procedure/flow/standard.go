@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow/internal/phrase"
 	"gongzhi/internal/slicex"
 )
 
@@ -194,7 +195,7 @@ func (s *NewStandard) Describe() (all []string) {
 		}
 		if limit := f.Computed.AtMost; limit != old.AtMost {
 			all = append(all,
-				"「"+f.Title+"」"+cmp.Or(textIf(limit == 0, "不再封顶"), "改为最多 "+f.FormatNumber(limit)))
+				"「"+f.Title+"」"+cmp.Or(phrase.If(limit == 0, "不再封顶"), "改为最多 "+f.FormatNumber(limit)))
 		}
 	}
 	return all

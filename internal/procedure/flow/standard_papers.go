@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow/internal/phrase"
 	"gongzhi/internal/slicex"
 	"gongzhi/rules"
 )
@@ -109,13 +110,13 @@ func (s *NewStandard) describeToBeneficiary(applied procedure.Standard, events [
 
 	owed := describeArrears(append(arrears, applied.Arrears...))
 	if !isCorrection {
-		return text + textIf(len(applied.Changes) > 0, "，"+procedure.DescribeChanges(applied.Changes)) + "。" + owed
+		return text + phrase.If(len(applied.Changes) > 0, "，"+procedure.DescribeChanges(applied.Changes)) + "。" + owed
 	}
 	for _, c := range applied.Changes {
 		text += "，" + c.Title + "为 " + rules.Yuan(c.Is) + " 元"
 	}
 
-	return text + "。" + owed + textIf(owed != "", "以上金额含已结清的差额。") +
+	return text + "。" + owed + phrase.If(owed != "", "以上金额含已结清的差额。") +
 		"此前告知的金额与此不同的，以本告知书为准。"
 }
 
@@ -130,7 +131,7 @@ func describeArrears(arrears []procedure.Arrear) (text string) {
 		}
 	}
 	for _, a := range sums {
-		text += textIf(a.Is != a.Was, a.Describe()+"。")
+		text += phrase.If(a.Is != a.Was, a.Describe()+"。")
 	}
 	return text
 }

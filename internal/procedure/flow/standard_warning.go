@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow/internal/phrase"
+	"gongzhi/internal/slicex"
 )
 
 // New benefit rates (a new "standard") may be published while a case still runs on the old ones. This file warns the
@@ -27,12 +29,12 @@ func (s *NewStandard) WarningAt(stage string) string {
 		}
 		return warning
 	}
-	return textIf(s.IsComputedAt(stage), warning)
+	return phrase.If(s.IsComputedAt(stage), warning)
 }
 
 // findReassessment returns the answer of a stage that has the benefit computed again, or nil.
 func (s *NewStandard) findReassessment(stage *Stage) *Answer {
-	return findFirst(stage.Answers, func(a Answer) bool { return a.Then != "" && s.IsComputedAt(a.Then) })
+	return slicex.Locate(stage.Answers, func(a Answer) bool { return a.Then != "" && s.IsComputedAt(a.Then) })
 }
 
 // CheckRefusal returns an error if an answer turns a case down at who.Stage, which the case would not have reached

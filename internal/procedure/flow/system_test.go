@@ -1,13 +1,19 @@
-package flow
+package flow_test
 
 import (
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/checker"
+	"gongzhi/internal/procedure/flow/flowtest"
+	"gongzhi/internal/procedure/flow/library"
+	"gongzhi/internal/slicex"
 )
 
-func flawCodes(flaws []Flaw) (codes []string) {
+func flawCodes(flaws []flow.Flaw) (codes []string) {
 	for _, f := range flaws {
 		codes = append(codes, f.Code)
 	}
@@ -83,7 +89,7 @@ func TestASystemReportsAndPeopleDecide(t *testing.T) {
 		"it returns the case": {[]string{accept, result("}], back: [accept]"), done}, "system.stage"},
 		"it pays":             {[]string{accept, result(", pays: true}]"), done}, "system.stage"},
 	} {
-		flaws := flawCodes(Check(SystemOrder(t, test.lines...)).Flaws)
+		flaws := flawCodes(checker.Check(flowtest.SystemOrder(t, test.lines...)).Flaws)
 		if test.flaw == "" {
 			require.Empty(t, flaws, name)
 		} else {
@@ -94,8 +100,8 @@ func TestASystemReportsAndPeopleDecide(t *testing.T) {
 
 func TestACallSendsPrivateFieldsOnlyByChoice(t *testing.T) {
 	t.Parallel()
-	calling := func(fields string) *Definition {
-		return SystemOrder(t,
+	calling := func(fields string) *flow.Definition {
+		return flowtest.SystemOrder(t,
 			"{name: send, call: {title: 派单, connection: 平台, who: {role: street.office, at: streets}, "+fields+"}}",
 			"{name: result, ask: {$SYSTEM, answers: [{answer: a, label: 已办好}]}}",
 			"{end: {state: completed, text: 已办结}}",
@@ -109,23 +115,23 @@ func TestACallSendsPrivateFieldsOnlyByChoice(t *testing.T) {
 		"fields: [nothing]":                  {"call.field"},
 		"fields: [matter, matter]":           {"call.field"},
 	} {
-		require.Equal(t, flaws, flawCodes(Check(calling(fields)).Flaws), fields)
+		require.Equal(t, flaws, flawCodes(checker.Check(calling(fields)).Flaws), fields)
 	}
 
 	d := calling("fields: [matter], private: [phone]")
 	require.Equal(t, "派单：将办件编号和「事项」，连同保密的「电话」发送至「平台」", d.Words()[0].Text)
 	require.NotContains(t, d.UsedNames(), "phone")
-	require.Empty(t, CheckConnections(d, []Connection{{Name: "平台", Sends: true, Answers: true}}))
+	require.Empty(t, checker.CheckConnections(d, []flow.Connection{{Name: "平台", Sends: true, Answers: true}}))
 	require.Equal(t, []string{"connection.address", "connection.account"},
-		flawCodes(CheckConnections(d, []Connection{{Name: "平台"}})))
+		flawCodes(checker.CheckConnections(d, []flow.Connection{{Name: "平台"}})))
 }
 
 func TestASystemTakesNoStageThatTheLawFixes(t *testing.T) {
 	t.Parallel()
-	d := Template("deliberation")
-	require.Empty(t, CheckLaw(d))
+	d := library.Template("deliberation")
+	require.Empty(t, checker.CheckLaw(d))
 	d.Stage(
-		findFirst(d.Form, func(f Field) bool { return f.Ahead != nil && f.Ahead.Fixed && f.At != "" }).At,
+		slicex.Locate(d.Form, func(f flow.Field) bool { return f.Ahead != nil && f.Ahead.Fixed && f.At != "" }).At,
 	).System = "平台"
-	require.Equal(t, []string{"fixed"}, flawCodes(CheckLaw(d)))
+	require.Equal(t, []string{"fixed"}, flawCodes(checker.CheckLaw(d)))
 }

@@ -16,7 +16,7 @@ import (
 // Tier is an amount from which a case needs another approval, with the step (line) that tests it.
 type Tier struct {
 	procedure.Tier
-	line *Line
+	Line *Line
 }
 
 // TiersBefore returns the tiers that a case passes before a paying stage.
@@ -80,7 +80,7 @@ func (d *Definition) approvalsOfSamePost(l *Line) []string {
 	stages := []string{own.Name}
 	for _, o := range d.Lines() {
 		if AsksConsent(o) && d.IsSamePost(o.Ask, own.Ask) {
-			stages = appendMissing(stages, o.Name)
+			stages = slicex.AppendMissing(stages, o.Name)
 		}
 	}
 	return stages
@@ -128,7 +128,7 @@ func (d *Definition) TiersOfCase(payment string, form map[string]json.RawMessage
 	}
 	return slicex.FilterMap(d.TiersBefore(payment), func(t Tier) (procedure.Tier, bool) {
 		isUndecided := func(name string) bool { return name == t.Reads || d.Field(name) == nil }
-		others := slices.DeleteFunc(slices.Clone(t.line.When), func(o Test) bool {
+		others := slices.DeleteFunc(slices.Clone(t.Line.When), func(o Test) bool {
 			return slices.ContainsFunc(NamesIn(o), isUndecided)
 		})
 		return t.Tier, values.Hold(others)

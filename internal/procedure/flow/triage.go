@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/slicex"
 )
 
 // A hotline's system can file cases with some required fields left empty. An official fills these in at the first
@@ -19,7 +20,7 @@ func (d *Definition) TriageLine() *Line {
 	if d.Triage == "" {
 		return nil
 	}
-	return findFirst(d.Order, func(l Line) bool { return l.Clock == nil })
+	return slicex.Locate(d.Order, func(l Line) bool { return l.Clock == nil })
 }
 
 // TriagedFields returns the required fields that another system may leave empty, because the triage fills them in.
@@ -50,7 +51,7 @@ func (r *FormReader) markForTriage(form map[string]json.RawMessage) {
 		return
 	}
 	unsorted := slices.ContainsFunc(d.TriagedFields(), func(name string) bool {
-		v, _ := d.Field(name).parseValue(form[name]) // readForm refuses a malformed one
+		v, _ := d.Field(name).parseValue(form[name]) // ReadForm refuses a malformed one
 		return v.Is == ""
 	})
 	if unsorted || form[d.Triage] != nil {

@@ -3,6 +3,8 @@ package flow
 import (
 	"slices"
 	"strings"
+
+	"gongzhi/internal/procedure/flow/internal/phrase"
 )
 
 // This file lists the conditions, periods and fields that each step (Line) of a definition uses.
@@ -77,7 +79,7 @@ func (l Line) NeededNames() (names []string) {
 	switch {
 	case l.Ask != nil:
 		at(l.Ask.Who)
-		names = append(names, l.Ask.Due, textIf(len(l.Ask.Who.Leaders) > 0, CaseFiler))
+		names = append(names, l.Ask.Due, phrase.If(len(l.Ask.Who.Leaders) > 0, CaseFiler))
 	case l.Each != nil:
 		names = []string{l.Each.Of}
 	case l.Every != nil:

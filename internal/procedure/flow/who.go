@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow/internal/phrase"
 	"gongzhi/internal/slicex"
 )
 
@@ -45,23 +46,23 @@ func (d *Definition) ChoosesPeople(w Who) bool {
 	return n != nil && n.People > 0
 }
 
-// locatedWho is a Who with its place in the definition.
-type locatedWho struct {
+// LocatedWho is a Who with its place in the definition.
+type LocatedWho struct {
 	Who
-	at Flaw
+	Location Flaw
 }
 
 // AllWhos returns every Who in the definition (holders, superiors, recipients of copies), each with its
 // location for flaws.
-func (d *Definition) AllWhos() []locatedWho {
-	all := []locatedWho{{d.Above, Flaw{Message: "超期上报"}}}
+func (d *Definition) AllWhos() []LocatedWho {
+	all := []LocatedWho{{d.Above, Flaw{Message: "超期上报"}}}
 	if d.Schedule != nil && len(d.Schedule.Units) > 0 {
-		all = append(all, locatedWho{d.ScheduledPost(), Flaw{Message: "定期发起"}})
+		all = append(all, LocatedWho{d.ScheduledPost(), Flaw{Message: "定期发起"}})
 	}
 
 	for _, clock := range d.Clocks {
 		if clock.Late != nil {
-			all = append(all, locatedWho{
+			all = append(all, LocatedWho{
 				clock.Late.Who,
 				Flaw{Clock: clock.Name, Message: "时限「" + clock.Title + "」"},
 			})
@@ -69,7 +70,7 @@ func (d *Definition) AllWhos() []locatedWho {
 	}
 
 	for _, l := range d.Lines() {
-		add := func(w Who) { all = append(all, locatedWho{w, Flaw{Line: l.Name, Message: d.DisplayName(l.Name)}}) }
+		add := func(w Who) { all = append(all, LocatedWho{w, Flaw{Line: l.Name, Message: d.DisplayName(l.Name)}}) }
 		if l.Copy != nil {
 			add(l.Copy.Who)
 		}
@@ -91,10 +92,10 @@ func (d *Definition) AllWhos() []locatedWho {
 }
 
 // AllPosts returns every post that the definition names, each as a Who with only a role.
-func (d *Definition) AllPosts() (all []locatedWho) {
+func (d *Definition) AllPosts() (all []LocatedWho) {
 	add := func(at Flaw, roles ...procedure.Role) {
 		for _, r := range roles {
-			all = append(all, locatedWho{Who{Role: r}, at})
+			all = append(all, LocatedWho{Who{Role: r}, at})
 		}
 	}
 
@@ -103,9 +104,9 @@ func (d *Definition) AllPosts() (all []locatedWho) {
 	add(Flaw{Message: "可暂停计时的岗位"}, d.Pauses)
 
 	for _, w := range d.AllWhos() {
-		add(w.at, w.Role)
+		add(w.Location, w.Role)
 		for _, l := range w.Leaders {
-			add(w.at, l.Posts...)
+			add(w.Location, l.Posts...)
 		}
 	}
 
@@ -126,7 +127,7 @@ func (d *Definition) AllPosts() (all []locatedWho) {
 
 // UsesPost reports whether the definition names a post anywhere.
 func (d *Definition) UsesPost(role procedure.Role) bool {
-	return slices.ContainsFunc(d.AllPosts(), func(w locatedWho) bool { return w.Role == role })
+	return slices.ContainsFunc(d.AllPosts(), func(w LocatedWho) bool { return w.Role == role })
 }
 
 // PostTitle returns the district's title of a post.
@@ -141,7 +142,7 @@ func (n *Naming) assigneeTitle() string {
 }
 
 func (d *Definition) describeNaming(n Naming) string {
-	post := joinWords(n.Levels, procedure.Level.Title) + d.PostTitle(n.Role)
+	post := phrase.Join(n.Levels, procedure.Level.Title) + d.PostTitle(n.Role)
 	if n.Least > 1 {
 		return fmt.Sprintf("从%s中选择至少 %d 位、最多 %d 位作为%s", post, n.Least, n.People, n.assigneeTitle())
 	}
@@ -173,12 +174,12 @@ func (d *Definition) DescribeWho(w Who) string {
 
 	switch {
 	case len(w.Units) > 0:
-		where = joinWords(w.Units, func(u NamedUnit) string { return cmp.Or(u.Name, u.Code) })
+		where = phrase.Join(w.Units, func(u NamedUnit) string { return cmp.Or(u.Name, u.Code) })
 	case where == "":
 		where = d.FieldDisplayName(w.At)
 	}
 
-	words := where + "的" + textIf(w.Everyone, "每一位") + d.PostTitle(w.Role)
+	words := where + "的" + phrase.If(w.Everyone, "每一位") + d.PostTitle(w.Role)
 	if p := w.Person; p != nil {
 		words += " " + p.Name + "〔" + p.Login + "〕"
 	}
@@ -198,12 +199,12 @@ func (n *Naming) value(r Result) Value {
 	v := Value{Name: n.As, Is: r.Named.Unit, Holders: append([]procedure.Holder{r.Named}, r.Also...)}
 	v.Text = procedure.Titles(v.Holders)
 	if n.People > 0 { // other people of the same unit are another value
-		v.Is += joinWords(v.Holders, func(h procedure.Holder) string { return " " + h.User })
+		v.Is += phrase.Join(v.Holders, func(h procedure.Holder) string { return " " + h.User })
 	}
 	return v
 }
 
 // namesOffices reports whether a stage or a copy goes to an office (科室).
 func (d *Definition) namesOffices() bool {
-	return slices.ContainsFunc(d.AllWhos(), func(w locatedWho) bool { return w.Role.IsOffice() })
+	return slices.ContainsFunc(d.AllWhos(), func(w LocatedWho) bool { return w.Role.IsOffice() })
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/flow/internal/phrase"
 	"gongzhi/internal/slicex"
 )
 
@@ -50,7 +51,7 @@ func (d *Definition) forEachNumbered(list []Line, above string, depth int, each 
 		no := above + strconv.Itoa(i+1)
 		each(l, no, depth)
 		for n, inner := range l.Lists() {
-			lane := textIf(len(l.Side) > 0, string([]rune("甲乙丙丁戊己庚辛壬癸")[n%10]))
+			lane := phrase.If(len(l.Side) > 0, string([]rune("甲乙丙丁戊己庚辛壬癸")[n%10]))
 			d.forEachNumbered(inner, no+lane+".", depth+1, each)
 		}
 	}
@@ -93,24 +94,24 @@ func (d *Definition) DescribeLine(l Line) string {
 	case l.Call != nil:
 		return d.describeCall(*l.Call)
 	case l.Ask != nil && l.Ask.Anytime:
-		return l.Ask.Title + "（" + textIf(!d.StartsEarly(l), "执行期间") + "随时由" +
-			joinWords(l.Ask.Starters(), d.DescribeWho) + "发起" + d.describeUpdates(l.Ask) + "）"
+		return l.Ask.Title + "（" + phrase.If(!d.StartsEarly(l), "执行期间") + "随时由" +
+			phrase.Join(l.Ask.Starters(), d.DescribeWho) + "发起" + d.describeUpdates(l.Ask) + "）"
 	case l.Ask != nil && l.Ask.System != "":
 		return l.Ask.Title + "（等待「" + l.Ask.System + "」答复，" + d.describeDeadline(l.Ask) + "，由" +
 			d.DescribeWho(l.Ask.Who) + "跟进）"
 	case l.Ask != nil:
 		return l.Ask.Title + "（" + d.DescribeWho(l.Ask.Who) + l.Ask.DescribeSigning() + "，" +
 			d.describeDeadline(l.Ask) +
-			textIf(len(d.FieldsAskedAt(l.Name)) > 0 && d.DescribeSets(l.Name) != "", "，"+d.DescribeSets(l.Name)) +
+			phrase.If(len(d.FieldsAskedAt(l.Name)) > 0 && d.DescribeSets(l.Name) != "", "，"+d.DescribeSets(l.Name)) +
 			d.describeUpdates(l.Ask) + "）"
 	case len(l.Side) > 0:
 		return fmt.Sprintf("%d 个分支同时办理", len(l.Side))
 	case l.Each != nil:
 		return d.FieldDisplayName(l.Each.Of) + "中的各单位同时办理"
 	case l.Every != nil:
-		return textIf(l.Every.From != "", "自"+d.FieldDisplayName(l.Every.From)+"起，") +
+		return phrase.If(l.Every.From != "", "自"+d.FieldDisplayName(l.Every.From)+"起，") +
 			fmt.Sprintf("每隔 %s办理一次，共 %d 次", l.Every.Period.Length(), l.Every.Times) +
-			textIf(l.Every.Separate, "，各期分别保存")
+			phrase.If(l.Every.Separate, "，各期分别保存")
 	case l.Show != nil && l.Show.For != nil:
 		return fmt.Sprintf("公示 %s：%s", l.Show.For.Length(), d.describeText(l.Show.Title)) + d.describeObjections(l)
 	case l.Show != nil:
@@ -120,7 +121,7 @@ func (d *Definition) DescribeLine(l Line) string {
 	case l.Wait != nil && l.Wait.For != nil:
 		return fmt.Sprintf("等待 %s：%s", l.Wait.For.Length(), l.Wait.Title)
 	case l.Wait != nil:
-		return "等待至" + d.FieldDisplayName(l.Wait.Until) + textIf(l.Wait.Through, "当日结束") + "：" + l.Wait.Title
+		return "等待至" + d.FieldDisplayName(l.Wait.Until) + phrase.If(l.Wait.Through, "当日结束") + "：" + l.Wait.Title
 	case l.Clock != nil:
 		return d.describeClockAct(*l.Clock)
 	case l.Issue != nil:
@@ -136,7 +137,7 @@ func (d *Definition) DescribeLine(l Line) string {
 	case l.Go != "":
 		return "转到" + d.DisplayName(l.Go)
 	case l.End != nil:
-		return l.End.State.Ending() + "：" + d.describeText(l.End.Text) + textIf(l.End.Letter != nil, "（书面告知）")
+		return l.End.State.Ending() + "：" + d.describeText(l.End.Text) + phrase.If(l.End.Letter != nil, "（书面告知）")
 	}
 	return "尚未设置"
 }
@@ -246,7 +247,7 @@ func (d *Definition) describeText(text string) string {
 
 // DescribeCondition returns the Chinese words that introduce a step with these tests, or "" if there are none.
 func (d *Definition) DescribeCondition(tests []Test) string {
-	return textIf(len(tests) > 0, "如果"+d.DescribeTests(tests)+"：")
+	return phrase.If(len(tests) > 0, "如果"+d.DescribeTests(tests)+"：")
 }
 
 // DescribeTests returns in Chinese that all these tests hold.
@@ -274,7 +275,7 @@ func (d *Definition) describeTest(t Test) string {
 		return of + d.describeDateTest(t)
 	case t.Share != nil:
 		base := d.FieldDisplayName(t.Share.Of) +
-			textIf(t.Share.Num != t.Share.Den, fmt.Sprintf("的 %d/%d", t.Share.Num, t.Share.Den))
+			phrase.If(t.Share.Num != t.Share.Den, fmt.Sprintf("的 %d/%d", t.Share.Num, t.Share.Den))
 		if t.Share.Strict {
 			return either("超过", "未超过") + base
 		}
@@ -325,7 +326,7 @@ func (d *Definition) describeAnswers(l Line) []string {
 			parts = append(parts, d.describeClockAct(act))
 		}
 		words := strings.Join(append(parts, to(a.Then)), " → ")
-		all = append(all, words+textIf(a.Aside, "，本环节继续计时")+textIf(a.SkipsForm, "，无需填表"))
+		all = append(all, words+phrase.If(a.Aside, "，本环节继续计时")+phrase.If(a.SkipsForm, "，无需填表"))
 	}
 
 	if s.Supplement != nil {
@@ -337,7 +338,7 @@ func (d *Definition) describeAnswers(l Line) []string {
 
 	if s.Silence != "" {
 		all = append(all,
-			d.DescribeCondition(s.SilenceWhen)+"到期未答复"+textIf(s.Coauthor, "，视为同意公开")+" → "+to(s.Silence))
+			d.DescribeCondition(s.SilenceWhen)+"到期未答复"+phrase.If(s.Coauthor, "，视为同意公开")+" → "+to(s.Silence))
 	}
 	return all
 }

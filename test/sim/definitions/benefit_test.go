@@ -11,6 +11,7 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/library"
 	"gongzhi/rules/identity"
 	"gongzhi/server/definitions"
 	"gongzhi/test/sim"
@@ -141,7 +142,7 @@ func grantSubsistence(w *sim.World, kind procedure.Kind) (*sim.Case, *sim.Actor)
 // pickUpdated returns the present values of the fields that an adjustment of a subsistence allowance updates.
 func pickUpdated(c *sim.Case) sim.Object {
 	form := sim.Object{}
-	for _, name := range flow.Template("subsistence").Stage("readjust").Updates {
+	for _, name := range library.Template("subsistence").Stage("readjust").Updates {
 		form[name] = c.Form()[name]
 	}
 	return form

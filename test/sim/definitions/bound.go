@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/library"
 	"gongzhi/internal/record"
 	"gongzhi/server/definitions"
 	"gongzhi/test/sim"
@@ -16,8 +17,8 @@ import (
 // templatesByBinding reads the library once: every seed needs the names.
 var templatesByBinding = sync.OnceValue(func() map[bool][]string {
 	names := map[bool][]string{}
-	for _, name := range flow.Templates() {
-		bound := flow.Template(name).NeedsBinding() || sim.AsksLeaders(flow.Template(name))
+	for _, name := range library.Templates() {
+		bound := library.Template(name).NeedsBinding() || sim.AsksLeaders(library.Template(name))
 		names[bound] = append(names[bound], name)
 	}
 	return names
@@ -88,7 +89,7 @@ func publishBound(w *sim.World, template string) procedure.Kind {
 
 // draftBound copies a template, and appoints people wherever the checker asks for them.
 func draftBound(w *sim.World, template string) definitions.DefinitionView {
-	for i, u := range flow.Template(template).Placeholders() {
+	for i, u := range library.Template(template).Placeholders() {
 		word, _, _ := strings.Cut(u.Code[1:], "|")
 		if !slices.ContainsFunc(w.Departments, func(o record.Unit) bool { return strings.Contains(o.Name, word) }) {
 			var added record.Unit

@@ -9,6 +9,7 @@ import (
 	"gongzhi/internal/notify"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/checker"
 	"gongzhi/internal/record"
 	"gongzhi/rules/identity"
 	"gongzhi/server/definitions"
@@ -108,7 +109,7 @@ func TestAMemberOfAnOfficeIsRecusedFromHisOwnRequest(t *testing.T) {
 		d.Starts = []procedure.Role{procedure.StreetStaff}
 		d.Above = flow.Who{Role: procedure.GovernmentOffice, At: "district"}
 		d.Stage("review").Who.Role = civilOffice
-		require.True(t, w.Publish(DraftDefinition(w, kind, d)), flow.Check(d).Flaws)
+		require.True(t, w.Publish(DraftDefinition(w, kind, d)), checker.Check(d).Flaws)
 		c := sim.MustFile(filer, kind, sim.Object{"matter": "用章", "reason": "出具证明"})
 		task := sim.OpenTask(c, "review")
 		require.Equal(t, procedure.StreetHead, task.Holder.Role)

@@ -10,6 +10,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/yamlfile"
 	"gongzhi/internal/slicex"
 	"gongzhi/server/definitions"
 	"gongzhi/test/sim"
@@ -23,7 +24,7 @@ func publishPaidElsewhere(t *testing.T, w *sim.World) procedure.Kind {
 	bureau := today.Definition.Stage("readjust_check").Who.Units[0]
 	bind := strings.NewReplacer("?民政", bureau.Code, "name: 民政部门", "name: "+bureau.Name)
 
-	earlier, err := flow.Read([]byte(bind.Replace(string(file))))
+	earlier, err := yamlfile.Read([]byte(bind.Replace(string(file))))
 	require.NoError(t, err)
 	earlier.Template = "subsistence"
 	require.True(t, w.Publish(DraftDefinition(w, today.Kind, earlier)))

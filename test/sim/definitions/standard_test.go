@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/payments"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/checker"
 	"gongzhi/internal/slicex"
 	"gongzhi/rules/identity"
 	"gongzhi/server/definitions"
@@ -66,7 +67,7 @@ func publishChange(t *testing.T, w *sim.World, kind procedure.Kind, change func(
 	require.NoError(t, json.Unmarshal(w.Library().Newest(kind).Text(), &next))
 	change(&next)
 	if !w.Publish(DraftDefinition(w, kind, &next)) {
-		t.Fatal(flow.Check(&next).Flaws)
+		t.Fatal(checker.Check(&next).Flaws)
 	}
 }
 

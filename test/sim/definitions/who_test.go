@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/library"
 	"gongzhi/internal/record"
 	"gongzhi/server/definitions"
 	"gongzhi/test/sim"
@@ -38,7 +39,7 @@ func TestWhoActs_FromAnOwnPostToAVote(t *testing.T) {
 		named := world.Appoint(bureau.Code, procedure.DepartmentClerk)
 		colleague := world.Appoint(bureau.Code, procedure.DepartmentClerk)
 
-		d := flow.Template("simple")
+		d := library.Template("simple")
 		d.Name, d.Prefix = "发展党员", "DY"
 		d.Starts = []procedure.Role{clerks.Role}
 		review := d.Stage("review")

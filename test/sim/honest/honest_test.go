@@ -11,7 +11,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/procedure"
-	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/library"
 	"gongzhi/internal/record"
 	"gongzhi/test/sim"
 	"gongzhi/test/sim/definitions"
@@ -24,8 +24,8 @@ func listModels() map[string]sim.Model {
 	for _, name := range []string{"admission", "consent", "election", "purchase", "small", "grant"} {
 		models[name] = sim.ModelNamed(name)
 	}
-	for _, name := range flow.Templates() {
-		if slices.ContainsFunc(flow.Template(name).Procedure().Stages, procedure.Stage.CanPay) {
+	for _, name := range library.Templates() {
+		if slices.ContainsFunc(library.Template(name).Procedure().Stages, procedure.Stage.CanPay) {
 			models[name] = definitions.ModelOfTemplate(name)
 		}
 	}

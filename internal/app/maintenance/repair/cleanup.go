@@ -11,6 +11,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
+	"gongzhi/internal/procedure/flow/migration"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/stores"
 	"gongzhi/server/module"
@@ -129,7 +130,7 @@ func loadCleanup(ctx context.Context, s *stores.Store, kase record.Case) (u proc
 				versions = append(versions, p.Definition)
 			}
 		}
-		u = flow.CleanupOf(rows, versions)
+		u = migration.CleanupOf(rows, versions)
 	}
 
 	u.Poll, u.List = true, listed // the event log does not show whether there is a poll; voiding none does nothing

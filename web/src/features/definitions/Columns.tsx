@@ -15,7 +15,7 @@ const invoiceParts: { value: NonNullable<Field["invoice"]> | "none"; label: stri
   { value: "code", label: "按发票代码查重" },
 ];
 
-// The limits of internal/procedure/flow/field_check.go.
+// The limits of internal/procedure/flow/limits.go.
 const columnTypes = ["text", "id", "account", "phone", "choice", "yes", "number", "money", "date"] as const;
 const maxColumns = 12;
 

@@ -19,7 +19,7 @@ import { fieldOf, moved, replaced, without } from "./order";
 import { PeriodInput } from "./Periods";
 import type { Editing, Field } from "./types";
 
-// The limit of internal/procedure/flow/check_computed.go.
+// The limit of internal/procedure/flow/checker/computed.go.
 const maxBands = 12;
 
 const cappable: Method[] = ["sum", "difference", "product", "quotient"];

@@ -1,4 +1,4 @@
-// The ways to compute a field, and the earlier fields that each can read (internal/procedure/flow/check_computed.go).
+// The ways to compute a field, and the earlier fields that each can read (internal/procedure/flow/checker/computed.go).
 
 import { placesOf } from "./order";
 import type { Definition, Field } from "./types";

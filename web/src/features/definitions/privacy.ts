@@ -1,5 +1,5 @@
 // A private form field lists the stages that may read it. This file keeps those lists valid while a procedure is edited
-// (internal/procedure/flow/check_form.go).
+// (internal/procedure/flow/checker/form.go).
 
 import { fieldOf, placesOf } from "./order";
 import type { Definition, Field } from "./types";

@@ -35,7 +35,7 @@ var areas = []area{
 		model: "election",
 		layers: [][]string{
 			{"rules/election*.go"},
-			{"internal/elections/election/*.go"},
+			{"internal/elections/election/*.go", "internal/elections/election/timetable/*.go"},
 			{
 				"workflows/elections/election.go",
 				"workflows/elections/election_boxes.go",

@@ -192,25 +192,25 @@ func (loaded Loaded) answerAction(task record.Task, option procedure.Option) Act
 				Revises:    option.Revises,
 				Join:       option.Joins,
 			},
-			Next: loaded.describeNextStep(option, task),
+			Next: loaded.nextSteps().Describe(option, task),
 		},
 	}
 
 	o.Needs.Private = loaded.Proc.Withheld.HasOpinion(task.Stage, option.Answer)
-	o.Button = loaded.nameConsequence(option, task)
+	o.Button = loaded.nextSteps().NameConsequence(option, task)
 	if option.Opens != nil {
 		o.Needs.Opens = option.Opens.Kind
 	}
 
 	o = loaded.authorize(o, loaded.ActorForTask(task))
-	if IsDecidingTask(task) {
+	if task.IsDeciding() {
 		option.Publishes = declared.Publishes
 		o.isEnclosed = option.Publishes != procedure.Enclosed{}
 		o.Needs.PublicOpinion, o.Needs.PublicFiles = loaded.Proc.PublicAnswers.Of(task.Stage, option)
 		o.Needs.OpinionTitle = declared.OpinionTitle
 		o.Needs.AttachmentTitle = declared.AttachmentTitle
 	}
-	o.AllowsBatch = stage.AllowsBatch && option.IsPlainForward() && IsDecidingTask(task)
+	o.AllowsBatch = stage.AllowsBatch && option.IsPlainForward() && task.IsDeciding()
 	if o.Allowed {
 		o.Needs.EarliestDay = loaded.earliestDay(task, option)
 		o.Needs.BeforeTask = loaded.daysBeforeTask(task, option)

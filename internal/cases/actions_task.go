@@ -6,6 +6,8 @@ import (
 	"slices"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/access"
+	"gongzhi/internal/cases/nextstep"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/wording"
 	"gongzhi/internal/record"
@@ -156,4 +158,38 @@ func (loaded Loaded) markReadAction(t record.Task) Action {
 	return loaded.authorize(Action{
 		ActionView: ActionView{Action: procedure.ActRead, Task: t.ID, Label: procedure.ActRead.Title()},
 	}, loaded.ActorForTask(t))
+}
+
+// maxEventsForBranches is the length up to which a case's log is read for the hints about next steps.
+const maxEventsForBranches = 2000
+
+// loadBranches returns the branches that a case can take. It returns nil if the user has nothing to answer, if no
+// branch has a condition, or if the case is too long.
+func (s *Service) loadBranches(ctx context.Context, loaded Loaded) (*nextstep.Branches, error) {
+	isOwn := func(t record.Task) bool { return t.Unfinished() && loaded.answersTask(t) }
+	if !nextstep.HasConditions(loaded.Proc.Graph) || loaded.Case.Seq > maxEventsForBranches ||
+		!slices.ContainsFunc(loaded.Tasks, isOwn) {
+		return nil, nil
+	}
+
+	events, err := s.Reader.Events(ctx, loaded.Case.Number, 0, 0)
+	if err != nil {
+		return nil, err
+	}
+	filing, err := s.FilingWithCurrentFacts(ctx, events)
+	if err != nil {
+		return nil, err
+	}
+
+	if filing.Parent != nil && filing.Parent.After != "" {
+		preceding, err := s.Reader.Case(ctx, access.Everything, filing.Parent.After)
+		if err != nil && !procedure.IsNotFound(err) {
+			return nil, err
+		}
+		if err == nil && !preceding.State.Open() { // nothing is left to wait for
+			filing.Parent.After = ""
+		}
+	}
+
+	return nextstep.NewBranches(loaded.Proc.Graph, filing), nil
 }

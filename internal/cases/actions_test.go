@@ -545,14 +545,14 @@ func TestNextIsWhoeverStarted(t *testing.T) {
 		"":                          "社区主任",
 	} {
 		loaded := Loaded{Proc: consent.Procedure(), Case: record.Case{InitiatorRole: by}}
-		require.Equal(t, "下一步：核定清册（"+title+"）。", loaded.describeNextStep(consent.Advice.Options[0], record.Task{}))
-		require.Contains(t, loaded.describeNextStep(consent.Advice.Options[1], record.Task{}), "本办件结束，不再流转")
+		require.Equal(t, "下一步：核定清册（"+title+"）。", loaded.nextSteps().Describe(consent.Advice.Options[0], record.Task{}))
+		require.Contains(t, loaded.nextSteps().Describe(consent.Advice.Options[1], record.Task{}), "本办件结束，不再流转")
 		require.Contains(t,
-			loaded.describeNextStep(procedure.Option{Effect: procedure.Stop, Then: []string{"roll"}}, record.Task{}),
+			loaded.nextSteps().Describe(procedure.Option{Effect: procedure.Stop, Then: []string{"roll"}}, record.Task{}),
 			"下一步：核定清册",
 		)
-		require.Contains(t, loaded.describeNextStep(consent.Count.Options[0], record.Task{}), "居务监督委员会主任")
+		require.Contains(t, loaded.nextSteps().Describe(consent.Count.Options[0], record.Task{}), "居务监督委员会主任")
 	}
 	require.Equal(t, "下一步：办结。",
-		Loaded{}.describeNextStep(procedure.Option{Effect: procedure.Forward, Last: true}, record.Task{}))
+		Loaded{}.nextSteps().Describe(procedure.Option{Effect: procedure.Forward, Last: true}, record.Task{}))
 }

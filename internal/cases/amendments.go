@@ -119,7 +119,7 @@ func (s *Service) blockOvertakenAnswers(
 	decided := map[string]record.Task{} // the latest task of each stage whose result is the answer to one task
 	for _, o := range tasks {
 		isOneOfSeveral := o.Sign.IsCosigned() || o.Sign == procedure.Collect || strings.Contains(o.Lane, ".")
-		if IsDecidingTask(o) && !isOneOfSeveral && (o.Answer != "" || o.Unfinished()) {
+		if o.IsDeciding() && !isOneOfSeveral && (o.Answer != "" || o.Unfinished()) {
 			decided[o.Stage] = o
 		}
 	}

@@ -52,7 +52,7 @@ func (loaded Loaded) earliestDay(t record.Task, option procedure.Option) calenda
 func (loaded Loaded) takesEarlierDay(t record.Task, option procedure.Option) bool {
 	stage, _ := loaded.Proc.Stage(t.Stage)
 	isReport := t.Set.Period != "" // it is handed in here
-	return loaded.Proc.AllowsEarlierDay(stage, option) && IsDecidingTask(t) && !isReport
+	return loaded.Proc.AllowsEarlierDay(stage, option) && t.IsDeciding() && !isReport
 }
 
 // earliestDayOfTask returns the earliestDay of the given answer of t or, with NoAnswer, of any.

@@ -104,13 +104,13 @@ var errUnexpectedForm = procedure.Invalidf("form.unexpected", "仅申请单位�
 // takesForm reports whether the holder of a task answers it by filling in or editing the case's form.
 func (loaded Loaded) takesForm(t record.Task) bool {
 	stage, _ := loaded.Proc.Stage(t.Stage)
-	return stage.EditsForm && IsDecidingTask(t)
+	return stage.EditsForm && t.IsDeciding()
 }
 
 // requestsSupplement reports whether an answer sends the form to another seat for a supplement (补正).
 func (loaded Loaded) requestsSupplement(t record.Task, o procedure.Option) bool {
 	here, _ := loaded.Proc.Stage(t.Stage)
-	return IsDecidingTask(t) && o.Opinion && slices.ContainsFunc(o.Then, func(name string) bool {
+	return t.IsDeciding() && o.Opinion && slices.ContainsFunc(o.Then, func(name string) bool {
 		stage, _ := loaded.Proc.Stage(name)
 		return stage.EditsForm && !stage.Revises() && !stage.Decides && stage.Seat != here.Seat
 	})
@@ -278,7 +278,7 @@ func (s *Service) validateEdit(ctx context.Context, editing formEditing, sent js
 		return c, err
 	}
 
-	if rewritesApplication(stage) {
+	if stage.RewritesApplication() {
 		c.warnings = warningsToStore(loaded.Proc, c.check.Findings)
 	}
 	c.amended = &procedure.Amended{Base: loaded.Case.Seq, Filled: written.Filled}

@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 
+	"gongzhi/internal/cases/formdiff"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/record"
@@ -42,7 +43,7 @@ func (loaded Loaded) DescribeDecidedChanges(
 	filing FilingView, applied, decided json.RawMessage,
 ) (changes []procedure.ChangedValue) {
 	stage, _ := loaded.Proc.Stage(loaded.Secretariat.Stage)
-	layout := readFormLayout(filing)
+	layout := formdiff.ReadLayout(filing.Schema, filing.UI)
 	before, after := DecodeFields(applied), DecodeFields(decided)
 
 	inEither := map[string]json.RawMessage{}
@@ -50,7 +51,7 @@ func (loaded Loaded) DescribeDecidedChanges(
 	maps.Copy(inEither, after)
 	for _, field := range slices.Sorted(maps.Keys(inEither)) {
 		if !slices.Contains(stage.Asks, field) && !loaded.Proc.SaysTheSame(field, before[field], after[field]) {
-			changes = append(changes, loaded.describeReplacement(layout, field, before[field], after[field])...)
+			changes = append(changes, loaded.formComparer().DescribeReplacement(layout, field, before[field], after[field])...)
 		}
 	}
 	return changes

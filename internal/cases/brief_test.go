@@ -62,3 +62,25 @@ func TestAFormShowsALimitedWarningOnlyWhereItsFieldCanBeWritten(t *testing.T) {
 	require.Equal(t, []string{"writable", "not limited", "stored", "blocking"},
 		slicex.Map(kept, func(f procedure.Finding) string { return f.Message }))
 }
+
+func TestADerivedBriefHasTheApplicationAndWhatIsNewToTheHolder(t *testing.T) {
+	t.Parallel()
+	loaded := Loaded{
+		Proc: procedure.Procedure{
+			Schema: []byte(`{"properties":{"what":{},"visit":{},"cost":{}}}`),
+			Stages: []procedure.Stage{
+				{Name: "visit", Editing: procedure.Editing{Asks: []string{"visit"}}},
+				{Name: "cost", Editing: procedure.Editing{Asks: []string{"cost"}}},
+			},
+		},
+	}
+
+	filing := FilingView{Form: []byte(`{"what":"a","visit":"b","cost":3}`)}
+	filing.Versions = []record.FormVersion{
+		{Form: []byte(`{"what":"a"}`)},
+		{Seq: 5, Form: []byte(`{"what":"a","visit":"b"}`)},
+		{Seq: 9, Form: filing.Form},
+	}
+	require.Equal(t, []string{"cost", "visit", "what"}, loaded.listUnseenFields(filing, 0))
+	require.Equal(t, []string{"cost", "what"}, loaded.listUnseenFields(filing, 5))
+}

@@ -294,3 +294,13 @@ func (s *Service) FilingWithCurrentFacts(ctx context.Context, events []procedure
 
 	return s.applyCorrections(ctx, filing, events)
 }
+
+// FiledForm returns a case's original filing and its current form.
+func (s *Service) FiledForm(ctx context.Context, number string) (procedure.Filing, []byte, error) {
+	filed, err := s.Filed(ctx, number)
+	if err != nil {
+		return filed, nil, err
+	}
+	current, err := s.Reader.CaseForm(ctx, number)
+	return filed, current, err
+}

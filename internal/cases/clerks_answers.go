@@ -24,7 +24,7 @@ func (loaded Loaded) isOpenToClerks(t record.Task) bool {
 
 // isWithOrganiser reports whether the organiser's post holds a task, and gives more than an opinion in it.
 func (loaded Loaded) isWithOrganiser(t record.Task) bool {
-	return t.Holder.User == "" && t.Holder.IsSame(loaded.organiser()) && IsDecidingTask(t)
+	return t.Holder.User == "" && t.Holder.IsSame(loaded.organiser()) && t.IsDeciding()
 }
 
 // TasksOpenToClerks returns the tasks of a case that its clerks may answer now. It needs no session, and does not apply

@@ -145,7 +145,7 @@ func (s *Service) planMoveToStreet(
 // isClerkedTask reports whether an open task of the community follows the clerks. One that its holder has handed on
 // stays where it is, unless it has gone to a clerk.
 func (loaded Loaded) isClerkedTask(t record.Task) bool {
-	if !loaded.Proc.Clerks.HoldTasks || !t.Unfinished() || !IsDecidingTask(t) {
+	if !loaded.Proc.Clerks.HoldTasks || !t.Unfinished() || !t.IsDeciding() {
 		return false
 	}
 

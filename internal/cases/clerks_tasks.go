@@ -44,7 +44,7 @@ type Receivers struct {
 // isClerical reports whether the holder of a task needs the rights of an organiser or a clerk. A helper and an added
 // signer only give an opinion.
 func (loaded Loaded) isClerical(t record.Task) bool {
-	return loaded.Proc.Clerks.IsClerical(t.Stage) && IsDecidingTask(t)
+	return loaded.Proc.Clerks.IsClerical(t.Stage) && t.IsDeciding()
 }
 
 // isAbleByPost reports whether one of some posts has the rights that a clerical task needs.

@@ -47,7 +47,7 @@ func (loaded Loaded) IsConfirming() bool {
 		return false
 	}
 	return slices.ContainsFunc(loaded.Tasks, func(t record.Task) bool {
-		isOpen := t.Stage == procedure.ConfirmationStage && t.Unfinished() && IsDecidingTask(t)
+		isOpen := t.Stage == procedure.ConfirmationStage && t.Unfinished() && t.IsDeciding()
 		return isOpen && loaded.HoldsTask(t) && loaded.checkTaskRecusal(t) == nil
 	})
 }
@@ -183,7 +183,7 @@ func (s *Service) FindConfirmerAbove(
 func (s *Service) addReassessment(ctx context.Context, loaded Loaded, t record.Task, a *Prepared) error {
 	pending := loaded.Case.Correction
 	confirms := a.Command.Action == procedure.ActAnswer && a.Command.Answer != procedure.Object
-	if pending == nil || pending.Task != "" || t.Stage != procedure.ConfirmationStage || !IsDecidingTask(t) ||
+	if pending == nil || pending.Task != "" || t.Stage != procedure.ConfirmationStage || !t.IsDeciding() ||
 		!confirms {
 		return nil
 	}

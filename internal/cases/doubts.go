@@ -102,7 +102,7 @@ func (s *Service) isEntryReplaced(ctx context.Context, loaded Loaded, entry reco
 
 	task := loaded.FindTask(entry.Task)
 	stage, _ := loaded.Proc.Stage(task.Stage)
-	isApplication := entry.Type == procedure.CaseStarted || (entry.Amends && rewritesApplication(stage))
+	isApplication := entry.Type == procedure.CaseStarted || (entry.Amends && stage.RewritesApplication())
 	if !isApplication {
 		return task.ID == "" || loaded.lastAnswered(task.Stage).ID != task.ID, nil
 	}

@@ -191,7 +191,7 @@ func (s *Service) loadBlockers(
 	refusedAnswers := s.Intakes[p.Kind].RefusedAnswers
 	all := map[string]map[procedure.Answer]Blocker{}
 	for _, t := range tasks {
-		if !t.Unfinished() || !IsDecidingTask(t) { // advice decides nothing
+		if !t.Unfinished() || !t.IsDeciding() { // advice decides nothing
 			continue
 		}
 

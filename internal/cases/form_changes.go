@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"time"
 
+	"gongzhi/internal/cases/formdiff"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
@@ -17,8 +18,8 @@ import (
 // so may a correction (更正), which mends a mistake in an earlier entry. Each edit is an event in the case's log, and
 // yields a new version of the form. Events are numbered from 1, and seq is such a number.
 //
-// The list comes from comparing each version with the one before it. form_changes_rules.go decides which differences
-// count as changes, and form_changes_text.go puts them into words.
+// The list comes from comparing each version with the one before it. Package formdiff decides which
+// differences count as changes, and puts them into words.
 
 // FormChange is an answer or a correction that has replaced values of a case's form. For example, in version 2 the
 // applicant has corrected the amount from 8,000 to 6,000 yuan, and given "typing error" as the reason.
@@ -42,12 +43,12 @@ type FormChange struct {
 //
 // The result shows old and new values, so the caller must first remove from filing the fields hidden from the user.
 func (s *Service) ListFormChanges(ctx context.Context, loaded Loaded, filing FilingView) ([]FormChange, error) {
-	layout := readFormLayout(filing)
+	layout := formdiff.ReadLayout(filing.Schema, filing.UI)
 
 	var changes []FormChange
 	for i := len(filing.Versions) - 1; i > 0; i-- {
 		version := filing.Versions[i]
-		values := loaded.compareFormVersions(layout, filing.Versions[i-1], version)
+		values := loaded.formComparer().Compare(layout, filing.Versions[i-1], version)
 		if len(values) == 0 {
 			continue
 		}
@@ -67,21 +68,6 @@ func (s *Service) ListFormChanges(ctx context.Context, loaded Loaded, filing Fil
 		})
 	}
 	return changes, nil
-}
-
-// compareFormVersions returns the values that version has replaced, each with its field's title and with the old and
-// the new value in words, such as the amount with 8,000 and 6,000 yuan.
-func (loaded Loaded) compareFormVersions(
-	layout formLayout, previous, version record.FormVersion,
-) []procedure.ChangedValue {
-	before := DecodeFields(previous.Form)
-	after := DecodeFields(version.Form)
-
-	var values []procedure.ChangedValue
-	for _, field := range loaded.listReplacedFields(version, before, after) {
-		values = append(values, loaded.describeReplacement(layout, field, before[field], after[field])...)
-	}
-	return values
 }
 
 // markSeen returns a copy of changes in which Seen tells a reviewer's old changes from his new ones. lastAnswerSeq is
@@ -164,22 +150,10 @@ func (s *Service) loadEventBySeq(
 	return events[0], true, nil
 }
 
-// formLayout is what the comparison needs to know about a form's fields. Both maps are keyed by the field's name.
-type formLayout struct {
-	// Properties comes from the form's JSON Schema.
-	Properties map[string]struct {
-		Title       string // the label that users see, such as 候选人 (candidates)
-		UniqueItems bool   // the field is a set, such as the communities that a purchase serves
+// formComparer returns what compares the case's forms. It hides no field: its caller has removed the hidden ones.
+func (loaded Loaded) formComparer() formdiff.Comparer {
+	describe := func(before, after json.RawMessage) []procedure.ChangedValue {
+		return loaded.DescribeChanges(before, after, nil)
 	}
-	// Widgets comes from the form's display hints, and names the control of a field, such as "file" for an upload.
-	Widgets map[string]string
-}
-
-// readFormLayout decodes the schema and the display hints of a case's form. A case whose procedure is no longer offered
-// has neither. The errors are ignored so that its forms can still be compared, with an empty layout.
-func readFormLayout(filing FilingView) formLayout {
-	var layout formLayout
-	_ = json.Unmarshal(filing.Schema, &layout)
-	_ = json.Unmarshal(filing.UI, &layout)
-	return layout
+	return formdiff.Comparer{Proc: loaded.Proc, Tasks: loaded.Tasks, Stages: loaded.Stages, Describe: describe}
 }

@@ -30,7 +30,7 @@ func (s *Service) dropRecordedIrregular(
 	ctx context.Context, loaded Loaded, task record.Task, found []procedure.Finding,
 ) ([]procedure.Finding, error) {
 	stage, _ := loaded.Proc.Stage(task.Stage)
-	if rewritesApplication(stage) || !slices.ContainsFunc(found, procedure.Finding.IsIrregular) {
+	if stage.RewritesApplication() || !slices.ContainsFunc(found, procedure.Finding.IsIrregular) {
 		return found, nil
 	}
 

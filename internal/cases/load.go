@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/cases/nextstep"
 	"gongzhi/internal/payments/money"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
@@ -137,7 +138,7 @@ type Loaded struct {
 	// hasAbleClerks is set if the case has a clerk today, and no Extension.ClerkLimit applies.
 	hasAbleClerks bool
 	// branches is loaded only for the pages on which tasks are answered. If it is nil, hints name every branch.
-	branches *caseBranches
+	branches *nextstep.Branches
 	// IsUnrecorded is set if the user's reading cannot be recorded, so that he reads no private field.
 	IsUnrecorded bool
 	// uncomputed are the computed fields that have no value yet.

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/cases/dayplan"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
@@ -37,7 +38,7 @@ func (s *Service) describeMatter(ctx context.Context, loaded Loaded, form json.R
 	source.Applicant = loaded.Case.UnitName
 	source.FiledBy = loaded.Case.Filer()
 	source.Entered = slicex.Map(loaded.Stages, func(stage record.Stage) string { return stage.Stage })
-	source.LeftOn = lastEndDays(loaded.Stages, loaded.Tasks)
+	source.LeftOn = dayplan.LastEndDays(loaded.Stages, loaded.Tasks)
 	if closed := loaded.Case.ClosedAt; closed != nil {
 		source.ClosedOn = calendar.DateOf(*closed)
 	}

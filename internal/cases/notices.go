@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
+	"gongzhi/internal/cases/damage"
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/platform/urlpath"
 	"gongzhi/internal/procedure"
@@ -104,4 +105,27 @@ func (s *Service) LogPlacement(
 		return nil
 	}
 	return err
+}
+
+// CaseNotices returns the notices of a case as they are shown, oldest first.
+func (s *Service) CaseNotices(ctx context.Context, number string) ([]record.Notice, error) {
+	notices, err := s.Reader.CaseNotices(ctx, number)
+	if err != nil {
+		return nil, err
+	}
+	for i, n := range notices {
+		notices[i] = s.concealedNotice(ctx, n)
+	}
+	return notices, s.NoticeStates().Mark(ctx, notices)
+}
+
+// loadNoticesToRepublish returns the marked notices of a case with their stored texts. Damage leaves them unmarked,
+// since it must not keep an operator from acting on the case.
+func (s *Service) loadNoticesToRepublish(ctx context.Context, number string) ([]record.Notice, error) {
+	notices, err := s.Reader.CaseNotices(ctx, number)
+	if err != nil {
+		return nil, err
+	}
+	_, err = damage.Split(s.NoticeStates().Mark(ctx, notices))
+	return notices, err
 }

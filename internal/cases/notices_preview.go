@@ -49,7 +49,7 @@ func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInp
 
 	previews := []NoticePreview{}
 	intake := s.Intakes[loaded.Case.Kind]
-	if intake.Announce == nil || !IsDecidingTask(currentTask) {
+	if intake.Announce == nil || !currentTask.IsDeciding() {
 		return previews, nil
 	}
 

@@ -40,13 +40,10 @@ func (loaded Loaded) InvestigationTasks() []record.Task {
 	})
 }
 
-// IsDecidingTask reports whether a task is held neither by a helper nor by an added signer, who only advise.
-func IsDecidingTask(t record.Task) bool { return t.Added == "" && t.Owner == nil }
-
 // ReplyTask returns the open task in which the user may reply to objections, and whether there is one.
 func (loaded Loaded) ReplyTask() (record.Task, bool) {
 	for _, t := range loaded.InvestigationTasks() {
-		if t.Unfinished() && IsDecidingTask(t) {
+		if t.Unfinished() && t.IsDeciding() {
 			return t, true
 		}
 	}

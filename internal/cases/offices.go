@@ -18,7 +18,7 @@ import (
 func (loaded Loaded) findOfficeMove(
 	ctx context.Context, seating procedure.Seating, t record.Task,
 ) (*procedure.Holder, error) {
-	if !IsDecidingTask(t) || !t.Holder.IsSame(t.Post()) {
+	if !t.IsDeciding() || !t.Holder.IsSame(t.Post()) {
 		return nil, nil
 	}
 
@@ -91,7 +91,7 @@ func (s *Service) findHeadOfVacantPost(
 	ctx context.Context, loaded Loaded, seating procedure.Seating, t record.Task,
 ) (*procedure.Holder, error) {
 	stage, _ := loaded.Proc.Stage(t.Stage)
-	if !stage.FallsToHead() || !IsDecidingTask(t) || !t.Holder.IsSame(t.Post()) {
+	if !stage.FallsToHead() || !t.IsDeciding() || !t.Holder.IsSame(t.Post()) {
 		return nil, nil
 	}
 

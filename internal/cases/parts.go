@@ -4,9 +4,12 @@ import (
 	"context"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/cases/dayplan"
 	"gongzhi/internal/cases/debts"
 	"gongzhi/internal/cases/duties"
 	"gongzhi/internal/cases/invoices"
+	"gongzhi/internal/cases/nextstep"
+	"gongzhi/internal/cases/noticestate"
 	"gongzhi/internal/cases/preparations"
 	"gongzhi/internal/cases/printing"
 	"gongzhi/internal/cases/reseating"
@@ -116,4 +119,32 @@ func (s *Service) Reseater() reseating.Service {
 		Clock:    s.Clock,
 		Logger:   s.Logger,
 	}
+}
+
+// nextSteps returns what words the hints of the case's answers.
+func (loaded Loaded) nextSteps() nextstep.Describer {
+	return nextstep.Describer{
+		Proc:      loaded.Proc,
+		Case:      loaded.Case,
+		Tasks:     loaded.Tasks,
+		Deadlines: loaded.deadlines,
+		Now:       loaded.Now,
+		Branches:  loaded.branches,
+	}
+}
+
+// DayPlans returns the service that computes the schedule of a case.
+func (s *Service) DayPlans() dayplan.Service {
+	return dayplan.Service{Cases: s, Reader: s.Reader, Intakes: s.Intakes, Clock: s.Clock}
+}
+
+// NoticeStates returns what gives notices their state. Whatever shows a notice has it marked there.
+func (s *Service) NoticeStates() noticestate.Marker {
+	marker := noticestate.Marker{Cases: s, Reader: s.Reader, Intakes: s.Intakes, Boards: &s.noticeBoards}
+	for _, e := range s.Extensions {
+		if e.MarkNotices != nil {
+			marker.Further = append(marker.Further, e.MarkNotices)
+		}
+	}
+	return marker
 }

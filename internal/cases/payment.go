@@ -159,7 +159,7 @@ func (s *Service) doubtRefusedRecipient(
 func (s *Service) addPaymentDoubts(ctx context.Context, loaded Loaded, t record.Task, a *Prepared) error {
 	stage, _ := loaded.Proc.Stage(t.Stage)
 	option, _ := stage.Option(a.Command.Answer)
-	if a.Command.Action != procedure.ActAnswer || !option.IsPayment() || !IsDecidingTask(t) {
+	if a.Command.Action != procedure.ActAnswer || !option.IsPayment() || !t.IsDeciding() {
 		return nil
 	}
 

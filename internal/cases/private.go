@@ -115,7 +115,7 @@ func (loaded Loaded) holdsAssignedPost(t record.Task) bool {
 	// Rows of earlier releases do not record who transferred a task, so check that the stage could have assigned it to
 	// this kind of post.
 	named := !known ||
-		by.Role == loaded.seatRole(stage.Seat) ||
+		by.Role == loaded.nextSteps().SeatRole(stage.Seat) ||
 		t.Recused != nil ||
 		stage.Amends != nil ||
 		stage.Seat.Where == procedure.AtTarget ||

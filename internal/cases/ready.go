@@ -110,7 +110,7 @@ func (s *Service) endNextTask(
 		wasTried := slices.ContainsFunc(tried, func(o record.Task) bool {
 			return o.Stage == t.Stage && o.Holder == t.Holder
 		})
-		if !ends(stage) || t.State != record.TaskOpen || !IsDecidingTask(t) || wasTried {
+		if !ends(stage) || t.State != record.TaskOpen || !t.IsDeciding() || wasTried {
 			continue
 		}
 		answer, err := s.prepareReadyAnswer(ctx, loaded, t)

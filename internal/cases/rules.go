@@ -49,7 +49,7 @@ func (s *Service) applyPinnedRules(ctx context.Context, loaded Loaded) (_ Loaded
 func withTodaysAnswers(p procedure.Procedure, tasks []record.Task) []record.Task {
 	tasks = slices.Clone(tasks)
 	for i, t := range tasks {
-		if !t.Unfinished() || !IsDecidingTask(t) {
+		if !t.Unfinished() || !t.IsDeciding() {
 			continue
 		}
 

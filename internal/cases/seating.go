@@ -271,7 +271,7 @@ func (loaded Loaded) hasOnlyNewHolders(ctx context.Context, seating procedure.Se
 func (loaded Loaded) postToRestore(
 	ctx context.Context, seating procedure.Seating, t record.Task,
 ) (*procedure.Holder, error) {
-	if t.Recused == nil || t.State != record.TaskOpen || !IsDecidingTask(t) || !t.Holder.IsSame(t.Post()) {
+	if t.Recused == nil || t.State != record.TaskOpen || !t.IsDeciding() || !t.Holder.IsSame(t.Post()) {
 		return nil, nil
 	}
 	from := t.Recused.From

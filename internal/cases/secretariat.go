@@ -157,7 +157,7 @@ func (loaded Loaded) CheckEntering(by procedure.Actor) *procedure.Error {
 		return procedure.Conflictf("meeting.day_pending", "会议结果已确认，会议日期待上级核实。")
 	case task.Holder.IsMissing():
 		return procedure.Conflictf("meeting.no_convenor", "本区未设%s，请系统管理员任命。", task.Holder.Role.Title())
-	case task.Holder.User != "" || !IsDecidingTask(task):
+	case task.Holder.User != "" || !task.IsDeciding():
 		return procedure.Conflictf("meeting.handed_on", "本件已交由%s办理，须由其本人在办件中答复。", task.Holder.Title())
 	}
 	return loaded.checkStageRecusal(by, task.Stage, assignedPost(loaded.Tasks, task).Unit)

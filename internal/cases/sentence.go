@@ -167,7 +167,7 @@ func (loaded Loaded) findRefusalReason() string {
 		stage, _ := loaded.Proc.Stage(t.Stage)
 		// Work that was done early is paid after the refusal.
 		settlesDebt := loaded.Proc.WorkAcceptance != nil && stage.Binding
-		if t.State != record.TaskDone || t.ClosedAt == nil || !IsDecidingTask(t) || settlesDebt {
+		if t.State != record.TaskDone || t.ClosedAt == nil || !t.IsDeciding() || settlesDebt {
 			continue
 		}
 		if last.ClosedAt == nil || cmp.Or(t.ClosedAt.Compare(*last.ClosedAt), cmp.Compare(t.Seq, last.Seq)) > 0 {

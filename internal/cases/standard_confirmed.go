@@ -59,7 +59,7 @@ func (s *Service) findIntakeAt(ctx context.Context, loaded Loaded, stage string)
 
 // checkDueStandard refuses an answer that turns a case down on a standard which has been replaced.
 func (s *Service) checkDueStandard(ctx context.Context, loaded Loaded, t record.Task, c procedure.Command) error {
-	if c.Action != procedure.ActAnswer || !IsDecidingTask(t) {
+	if c.Action != procedure.ActAnswer || !t.IsDeciding() {
 		return nil
 	}
 	standard, err := s.findDueStandard(ctx, loaded.Case)

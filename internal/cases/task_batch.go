@@ -99,7 +99,7 @@ func listBatchAnswers(p procedure.Procedure, t record.Task) []procedure.Answer {
 	stage, _ := p.Stage(t.Stage)
 	isReview := t.Stage == procedure.ConfirmationStage || slices.Contains(p.Investigations, t.Stage)
 	isSpecial := stage.Amends != nil || stage.System != "" || stage.Sign == procedure.ByQuorum
-	if p.Definition == "" || !IsDecidingTask(t) || isReview || isSpecial || stage.EditsForm {
+	if p.Definition == "" || !t.IsDeciding() || isReview || isSpecial || stage.EditsForm {
 		return nil
 	}
 

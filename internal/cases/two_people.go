@@ -32,7 +32,7 @@ type twoPersonStep struct {
 // clerks that t checks. There are no acts unless c is an answer that decides t.
 func (loaded Loaded) twoPersonStepOf(t record.Task, c procedure.Command) twoPersonStep {
 	p := twoPersonStep{step: access.Step{Title: t.Title, Case: t.Case, Unit: loaded.Case.Unit}}
-	if c.Action != procedure.ActAnswer || c.Answer == procedure.Return || !IsDecidingTask(t) { // advice decides nothing
+	if c.Action != procedure.ActAnswer || c.Answer == procedure.Return || !t.IsDeciding() { // advice decides nothing
 		return p
 	}
 	if t.Stage == procedure.ConfirmationStage && loaded.Case.Correction != nil {

@@ -43,11 +43,6 @@ func warningsToStore(p procedure.Procedure, found []procedure.Finding) []procedu
 	return kept
 }
 
-// rewritesApplication reports whether an answer at the stage may rewrite the whole application form.
-func rewritesApplication(stage procedure.Stage) bool {
-	return slices.Contains(stage.Writes, procedure.Application)
-}
-
 // loadWarnings returns the warnings of the applicant's last version of the form, and the findings of a recheck
 // of the open tasks.
 func (s *Service) loadWarnings(ctx context.Context, loaded Loaded, filing record.Filing) ([]procedure.Finding, error) {
@@ -104,7 +99,7 @@ func (s *Service) recheckApproval(ctx context.Context, t record.Task, c procedur
 func (loaded Loaded) lastApplicationCommand(filing record.Filing) string {
 	for i, v := range slices.Backward(filing.Versions) {
 		stage, _ := loaded.Proc.Stage(v.Stage)
-		if i > 0 && rewritesApplication(stage) {
+		if i > 0 && stage.RewritesApplication() {
 			return v.Command
 		}
 	}

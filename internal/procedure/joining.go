@@ -41,3 +41,6 @@ const (
 func (s Stage) Revises() bool {
 	return slices.ContainsFunc(s.Options, func(o Option) bool { return o.Revises })
 }
+
+// RewritesApplication reports whether an answer at the stage may rewrite the whole application form.
+func (s Stage) RewritesApplication() bool { return slices.Contains(s.Writes, Application) }

@@ -238,3 +238,6 @@ func (d Desk) hasMovedPast(all []procedure.TaskSnapshot, mine procedure.TaskSnap
 
 	return false
 }
+
+// IsDeciding reports whether the task is held neither by a helper nor by an added signer, who only advise.
+func (t Task) IsDeciding() bool { return t.Added == "" && t.Owner == nil }

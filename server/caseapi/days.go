@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/dayplan"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/schedule"
 	"gongzhi/internal/record"
@@ -15,7 +15,7 @@ import (
 
 // CaseDays is the timeline of a case that is planned from a key date.
 type CaseDays struct {
-	Line     []cases.DayMark     `json:"line"`
+	Line     []dayplan.DayMark   `json:"line"`
 	Findings []procedure.Finding `json:"findings" doc:"the legal objections to the days as they stand"`
 }
 
@@ -34,7 +34,7 @@ func (s *Service) caseDays(ctx context.Context, in *rest.CasePath) (*rest.Reply[
 	if err != nil {
 		return nil, err
 	}
-	days, err := s.Cases.Schedule(ctx, cal, kase, calendar.Date{})
+	days, err := s.Cases.DayPlans().Schedule(ctx, cal, kase, calendar.Date{})
 	if err != nil {
 		return nil, err
 	}
@@ -63,8 +63,8 @@ func (s *Service) caseDays(ctx context.Context, in *rest.CasePath) (*rest.Reply[
 }
 
 // markEnd returns the last mark of a closed case's timeline, which states its result.
-func markEnd(c record.Case) cases.DayMark {
-	return cases.DayMark{
+func markEnd(c record.Case) dayplan.DayMark {
+	return dayplan.DayMark{
 		DayStep: schedule.DayStep{Key: "end", Title: c.NotedResult(), Day: calendar.DateOf(*c.ClosedAt)},
 		State:   "done",
 	}
@@ -73,7 +73,7 @@ func markEnd(c record.Case) cases.DayMark {
 // truncateAtEnd removes from the timeline of a case that ended early the steps that it never reached, and appends a
 // mark for the end. That mark's Risk says what remains to be done. Its text comes from the copy (抄送, a message for
 // information) that the system sent on the closing day, unless that is a report to finance.
-func truncateAtEnd(line []cases.DayMark, c record.Case, copies []record.Copy) []cases.DayMark {
+func truncateAtEnd(line []dayplan.DayMark, c record.Case, copies []record.Copy) []dayplan.DayMark {
 	end := markEnd(c)
 	for _, told := range copies {
 		if told.From == procedure.SystemEngine.Title() && calendar.DateOf(told.At) == end.Day &&
@@ -81,7 +81,7 @@ func truncateAtEnd(line []cases.DayMark, c record.Case, copies []record.Copy) []
 			end.Risk = told.Why
 		}
 	}
-	line = slices.DeleteFunc(line, func(m cases.DayMark) bool {
+	line = slices.DeleteFunc(line, func(m dayplan.DayMark) bool {
 		return (m.State != "done" && m.State != "held") || m.Day.After(end.Day)
 	})
 	return append(line, end)
@@ -91,17 +91,17 @@ func truncateAtEnd(line []cases.DayMark, c record.Case, copies []record.Copy) []
 // task's due day, and an open task that the plan lacks is added. Each suspension by a remedy is added too, and while
 // one lasts the steps without a task are marked as held.
 func markProgress(
-	kind procedure.Procedure, plan []cases.DayMark, tasks []record.Task, waits []record.Wait, today calendar.Date,
-) []cases.DayMark {
+	kind procedure.Procedure, plan []dayplan.DayMark, tasks []record.Task, waits []record.Wait, today calendar.Date,
+) []dayplan.DayMark {
 	line, held := slices.Clone(plan), false
 	for _, t := range tasks {
 		day, err := calendar.ParseDate(t.Day)
 		if !t.Unfinished() || err != nil ||
-			slices.ContainsFunc(line, func(m cases.DayMark) bool { return m.Stage == t.Stage }) {
+			slices.ContainsFunc(line, func(m dayplan.DayMark) bool { return m.Stage == t.Stage }) {
 			continue
 		}
 		stage, _ := kind.Stage(t.Stage)
-		line = append(line, cases.DayMark{
+		line = append(line, dayplan.DayMark{
 			DayStep: schedule.DayStep{
 				Key:   t.ID,
 				Title: t.Title,
@@ -117,7 +117,7 @@ func markProgress(
 		if w.What != procedure.WaitRemedy {
 			continue
 		}
-		m := cases.DayMark{
+		m := dayplan.DayMark{
 			DayStep: schedule.DayStep{Key: "held-" + w.Wait, Day: calendar.DateOf(w.Since), Basis: w.Basis},
 			State:   "held",
 		}
@@ -155,6 +155,6 @@ func markProgress(
 		}
 	}
 
-	slices.SortStableFunc(line, func(a, b cases.DayMark) int { return a.Day.Compare(b.Day) })
+	slices.SortStableFunc(line, func(a, b dayplan.DayMark) int { return a.Day.Compare(b.Day) })
 	return line
 }

@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/dayplan"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/schedule"
 	"gongzhi/internal/record"
@@ -23,11 +23,11 @@ func TestProgress(t *testing.T) {
 		return d
 	}
 
-	mark := func(key, on, state string) cases.DayMark {
-		return cases.DayMark{DayStep: schedule.DayStep{Key: key, Stage: key, Day: day(on)}, State: state}
+	mark := func(key, on, state string) dayplan.DayMark {
+		return dayplan.DayMark{DayStep: schedule.DayStep{Key: key, Stage: key, Day: day(on)}, State: state}
 	}
 
-	plan := []cases.DayMark{
+	plan := []dayplan.DayMark{
 		mark("result", "2026-10-23", "done"),
 		mark("bond", "2026-10-30", "late"),
 		mark("signed", "2026-11-05", "late"),
@@ -73,9 +73,9 @@ func TestProgress(t *testing.T) {
 	}, say(tasks, held, "2026-11-12"))
 	require.Equal(t, "late", plan[1].State, "others read the same plan")
 
-	right := cases.DayMark{DayStep: schedule.DayStep{Key: "challenge", Day: day("2026-11-02")}, State: "done"}
+	right := dayplan.DayMark{DayStep: schedule.DayStep{Key: "challenge", Day: day("2026-11-02")}, State: "done"}
 	for today, want := range map[string]string{"2026-11-01": "coming", "2026-11-02": "done"} {
 		require.Equal(t, want,
-			markProgress(procedure.Procedure{}, []cases.DayMark{right}, nil, nil, day(today))[0].State, today)
+			markProgress(procedure.Procedure{}, []dayplan.DayMark{right}, nil, nil, day(today))[0].State, today)
 	}
 }

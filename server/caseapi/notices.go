@@ -46,7 +46,7 @@ func (s *Service) readNotices(ctx context.Context, filter record.NoticeFilter) (
 	}
 
 	page.Items = s.Cases.DropConcealedHits(ctx, page.Items, filter.Text)
-	err = s.Cases.MarkNotices(ctx, page.Items)
+	err = s.Cases.NoticeStates().Mark(ctx, page.Items)
 	if filter.Open {
 		page.Items = slices.DeleteFunc(page.Items, func(n record.Notice) bool { return !n.Open(filter.Today) })
 	}
@@ -71,7 +71,7 @@ func (s *Service) getNotice(ctx context.Context, in *rest.IDPath) (*rest.Reply[c
 	}
 
 	one := []record.Notice{n}
-	if err := s.Cases.MarkNotices(ctx, one); err != nil {
+	if err := s.Cases.NoticeStates().Mark(ctx, one); err != nil {
 		return nil, err
 	}
 	views, err := s.Cases.NoticeViews(ctx, one)

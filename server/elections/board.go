@@ -11,6 +11,7 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/cases/casecache"
 	"gongzhi/internal/cases/damage"
+	"gongzhi/internal/cases/dayplan"
 	"gongzhi/internal/elections"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/schedule"
@@ -237,7 +238,7 @@ func (s *Service) loadSchedules(ctx context.Context, cases []record.Case) ([]pla
 // computeSchedule returns an election's schedule, from the cache if possible. It is empty for a procedure without a
 // ballot. The caller has checked access to the case.
 func (s *Service) computeSchedule(ctx context.Context, cal *calendar.Calendar, c record.Case) (plannedElection, error) {
-	empty := plannedElection{row: ElectionRow{Line: []cases.DayMark{}, Parts: []ElectionPart{}}}
+	empty := plannedElection{row: ElectionRow{Line: []dayplan.DayMark{}, Parts: []ElectionPart{}}}
 	hooks := s.Hooks[c.Kind]
 	if hooks.Elect == nil || c.Unreadable {
 		return empty, nil
@@ -247,7 +248,7 @@ func (s *Service) computeSchedule(ctx context.Context, cal *calendar.Calendar, c
 	if known, same := s.elections.Get(c.Number, scheduleVersionOf(c, today, cal.Version())); same {
 		return known, nil
 	}
-	days, err := s.Cases.Schedule(ctx, cal, c, calendar.Date{})
+	days, err := s.Cases.DayPlans().Schedule(ctx, cal, c, calendar.Date{})
 	if err != nil {
 		return empty, err
 	}
@@ -267,7 +268,7 @@ func (s *Service) computeSchedule(ctx context.Context, cal *calendar.Calendar, c
 	p.announced.markMilestones(p.row.Line, today)
 	p.row.Parts = summarizeSegments(kind, p.row.Line)
 
-	p.row.Late = slicex.Count(p.row.Line, func(m cases.DayMark) bool { return m.State == "late" })
+	p.row.Late = slicex.Count(p.row.Line, func(m dayplan.DayMark) bool { return m.State == "late" })
 	// a by-election that has opened by itself has no day yet
 	if vote, _ := p.plan.Step(elections.VoteMilestone); !vote.Day.IsZero() {
 		p.row.Day, p.row.Left = vote.Day.String(), today.DaysUntil(vote.Day)
@@ -299,7 +300,7 @@ func (s *Service) findFurtherBallotDay(ctx context.Context, c record.Case, form 
 
 // summarizeSegments groups the planned steps in line by segment of the stage bar, and returns the state of each segment
 // that has any. A step without a stage joins the next step's segment.
-func summarizeSegments(kind procedure.Procedure, line []cases.DayMark) []ElectionPart {
+func summarizeSegments(kind procedure.Procedure, line []dayplan.DayMark) []ElectionPart {
 	all := []ElectionPart{}
 	of := make([]string, len(line))
 	segment := ""
@@ -358,7 +359,7 @@ type trialInput struct {
 // ElectionTrial is a preview of what another election day would change. Nothing is stored.
 type ElectionTrial struct {
 	Day      string              `json:"day"`
-	Line     []cases.DayMark     `json:"line"`
+	Line     []dayplan.DayMark   `json:"line"`
 	Moves    []schedule.DayMove  `json:"moves" doc:"the days that change"`
 	Findings []procedure.Finding `json:"findings" doc:"the legal objections to the days as they would be"`
 }
@@ -390,7 +391,7 @@ func (s *Service) previewElectionDay(ctx context.Context, in *trialInput) (*rest
 		return nil, err
 	}
 
-	then, err := s.Cases.Schedule(ctx, cal, kase, day)
+	then, err := s.Cases.DayPlans().Schedule(ctx, cal, kase, day)
 	if err != nil {
 		return nil, err
 	}

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/dayplan"
 	"gongzhi/internal/elections"
 	"gongzhi/internal/elections/count"
 	"gongzhi/internal/elections/electorate"
@@ -41,18 +42,18 @@ type Counting interface {
 
 // ElectionRow is one community's election on the overview board.
 type ElectionRow struct {
-	Case    cases.CaseRow   `json:"case" doc:"the election's case, as lists of cases show it"`
-	Day     string          `json:"day" doc:"election day; empty while it is not chosen"`
-	Left    int             `json:"left" doc:"days until the election day; negative once it has passed"`
-	NextDay string          `json:"next_day,omitempty" doc:"the announced day of a further ballot, until its result is confirmed"`
-	Line    []cases.DayMark `json:"line" doc:"the election's schedule: its steps in order, each with its day and state"`
-	Late    int             `json:"late" doc:"steps whose day has passed and that are not done"`
-	Parts   []ElectionPart  `json:"parts" doc:"the schedule by the parts of the stage bar"`
-	Turnout *TurnoutView    `json:"turnout,omitempty" doc:"the turnout of the last ballot, once people count"`
-	Ballot  string          `json:"ballot,omitempty" doc:"title of the last ballot"`
-	Boxes   []string        `json:"boxes,omitempty" doc:"a sentence for each of its stations that is suspended, polls again or does not count"`
-	Quorum  *QuorumView     `json:"quorum,omitempty" doc:"the last ballot's turnout against its threshold"`
-	Outcome *BallotOutcome  `json:"outcome,omitempty" doc:"the outcome of the last ballot"`
+	Case    cases.CaseRow     `json:"case" doc:"the election's case, as lists of cases show it"`
+	Day     string            `json:"day" doc:"election day; empty while it is not chosen"`
+	Left    int               `json:"left" doc:"days until the election day; negative once it has passed"`
+	NextDay string            `json:"next_day,omitempty" doc:"the announced day of a further ballot, until its result is confirmed"`
+	Line    []dayplan.DayMark `json:"line" doc:"the election's schedule: its steps in order, each with its day and state"`
+	Late    int               `json:"late" doc:"steps whose day has passed and that are not done"`
+	Parts   []ElectionPart    `json:"parts" doc:"the schedule by the parts of the stage bar"`
+	Turnout *TurnoutView      `json:"turnout,omitempty" doc:"the turnout of the last ballot, once people count"`
+	Ballot  string            `json:"ballot,omitempty" doc:"title of the last ballot"`
+	Boxes   []string          `json:"boxes,omitempty" doc:"a sentence for each of its stations that is suspended, polls again or does not count"`
+	Quorum  *QuorumView       `json:"quorum,omitempty" doc:"the last ballot's turnout against its threshold"`
+	Outcome *BallotOutcome    `json:"outcome,omitempty" doc:"the outcome of the last ballot"`
 
 	Rulings []elections.Ruling `json:"rulings,omitempty" doc:"complaints, annulments and postponements that concern the election"`
 }

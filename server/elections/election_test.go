@@ -8,7 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/dayplan"
 	"gongzhi/internal/elections/count"
 	"gongzhi/internal/elections/departure"
 	"gongzhi/internal/elections/electionstest"
@@ -176,5 +176,5 @@ func TestElectionDays(t *testing.T) {
 	require.Len(t, rows, 1)
 	require.Equal(t, "2026-11-22", rows[0].Day)
 	require.Equal(t, 62, rows[0].Left, "from 21 September")
-	require.True(t, slices.IsSortedFunc(rows[0].Line, func(a, b cases.DayMark) int { return a.Day.Compare(b.Day) }))
+	require.True(t, slices.IsSortedFunc(rows[0].Line, func(a, b dayplan.DayMark) int { return a.Day.Compare(b.Day) }))
 }

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/dayplan"
 	"gongzhi/internal/elections"
 	"gongzhi/internal/elections/count"
 	"gongzhi/internal/procedure/schedule"
@@ -179,8 +179,8 @@ const (
 // markMilestones sets, from the confirmed results, the states of the vote and all later milestones in line, the
 // election's schedule. Dates and stages are not enough: the witness's stage is also completed for a ballot that has
 // failed, or that is counted again.
-func (a confirmedResults) markMilestones(line []cases.DayMark, today calendar.Date) {
-	at := slices.IndexFunc(line, func(m cases.DayMark) bool { return m.Key == elections.VoteMilestone })
+func (a confirmedResults) markMilestones(line []dayplan.DayMark, today calendar.Date) {
+	at := slices.IndexFunc(line, func(m dayplan.DayMark) bool { return m.Key == elections.VoteMilestone })
 	if at < 0 {
 		return
 	}
@@ -212,7 +212,7 @@ func (a confirmedResults) markMilestones(line []cases.DayMark, today calendar.Da
 		case second && last == outcomeDecided:
 			held := further[len(further)-1].Day
 			step := schedule.DayStep{Key: m.Key, Title: m.Title, Day: held, Chosen: true, Basis: m.Basis}
-			*m = cases.DayMark{DayStep: step, State: "done"}
+			*m = dayplan.DayMark{DayStep: step, State: "done"}
 		case second && valid:
 			m.State, m.Stage = pendingState(m.Day, today), vote.Stage // it belongs to the voting now
 		case last != outcomeDecided && (second || m.State != "done") &&
@@ -220,7 +220,7 @@ func (a confirmedResults) markMilestones(line []cases.DayMark, today calendar.Da
 			m.State, m.Risk = dayHeld, ""
 		}
 	}
-	slices.SortStableFunc(line, func(a, b cases.DayMark) int { return a.Day.Compare(b.Day) })
+	slices.SortStableFunc(line, func(a, b dayplan.DayMark) int { return a.Day.Compare(b.Day) })
 }
 
 // pendingState returns "late", "today" or "coming" for an unfinished step that is planned for day.

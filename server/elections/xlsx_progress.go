@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/dayplan"
 	"gongzhi/internal/slicex"
 	"gongzhi/internal/spreadsheet"
 )
@@ -63,7 +63,7 @@ func buildProgressSheet(rows []progressRow) spreadsheet.Sheet {
 
 // listFurtherSteps returns the steps of some elections that are not among known, each once. Those of the longest
 // schedule come first.
-func listFurtherSteps(rows []progressRow, known []cases.DayMark) (further []cases.DayMark) {
+func listFurtherSteps(rows []progressRow, known []dayplan.DayMark) (further []dayplan.DayMark) {
 	if len(rows) == 0 {
 		return nil
 	}
@@ -71,7 +71,7 @@ func listFurtherSteps(rows []progressRow, known []cases.DayMark) (further []case
 	longest := slices.MaxFunc(rows, func(a, b progressRow) int { return cmp.Compare(len(a.Line), len(b.Line)) })
 	for _, row := range slices.Concat([]progressRow{longest}, rows) {
 		for _, step := range row.Line {
-			isSame := func(other cases.DayMark) bool { return other.Key == step.Key }
+			isSame := func(other dayplan.DayMark) bool { return other.Key == step.Key }
 			if !slices.ContainsFunc(known, isSame) && !slices.ContainsFunc(further, isSame) {
 				further = append(further, step)
 			}
@@ -82,13 +82,13 @@ func listFurtherSteps(rows []progressRow, known []cases.DayMark) (further []case
 
 // cells returns the election's row, with a cell for each of steps and of further. Nothing is overdue in a closed
 // election.
-func (r progressRow) cells(steps, further []cases.DayMark) []any {
+func (r progressRow) cells(steps, further []dayplan.DayMark) []any {
 	late := r.Late
 	if !r.Case.State.Open() {
 		late = 0
 	}
 
-	describe := func(step cases.DayMark) any { return r.describeStep(step.Key) }
+	describe := func(step dayplan.DayMark) any { return r.describeStep(step.Key) }
 	return slices.Concat(
 		[]any{r.Case.Title, r.Case.Number, r.Day, late},
 		slicex.Map(steps, describe),
@@ -100,7 +100,7 @@ func (r progressRow) cells(steps, further []cases.DayMark) []any {
 
 // describeStep returns a step's day and state. It is empty if the election has no such step, or closed before it.
 func (r progressRow) describeStep(key string) string {
-	mark := slicex.First(r.Line, func(m cases.DayMark) bool { return m.Key == key })
+	mark := slicex.First(r.Line, func(m dayplan.DayMark) bool { return m.Key == key })
 	isSettled := slices.Contains([]string{"done", dayFailed, daySkipped}, mark.State)
 	if !r.Case.State.Open() && !isSettled {
 		return ""

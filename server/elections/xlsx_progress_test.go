@@ -6,18 +6,18 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/dayplan"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/schedule"
 )
 
 func TestProgressSheet_AClosedElectionMovesNoCellOfAnOpenOne(t *testing.T) {
 	t.Parallel()
-	mark := func(title string, day int, state string) cases.DayMark {
+	mark := func(title string, day int, state string) dayplan.DayMark {
 		step := schedule.DayStep{Key: title, Title: title, Day: calendar.Date{Year: 2026, Month: 11, Day: day}}
-		return cases.DayMark{DayStep: step, State: state}
+		return dayplan.DayMark{DayStep: step, State: state}
 	}
-	row := func(number string, state procedure.CaseState, marks ...cases.DayMark) progressRow {
+	row := func(number string, state procedure.CaseState, marks ...dayplan.DayMark) progressRow {
 		r := progressRow{state: string(state)}
 		r.Case.Number, r.Case.State = number, state
 		r.Line, r.Late = marks, 1

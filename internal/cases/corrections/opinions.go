@@ -84,7 +84,7 @@ func (p casePast) isPublicOpinion(e cases.Entry) bool {
 	stage, _ := p.Proc.Stage(answer.Stage)
 	option, _ := stage.Option(answer.Answer)
 	isQuoted, _ := p.Proc.PublicAnswers.Of(answer.Stage, option)
-	return cases.IsDecidingTask(e.Task) && isQuoted
+	return e.Task.IsDeciding() && isQuoted
 }
 
 // findOpinionSlips returns a slip for each of the right opinions that differs from the one in force.

@@ -75,7 +75,7 @@ func (s Service) CaseObjections(ctx context.Context, number string) (CaseObjecti
 	_, out.MayReply = loaded.ReplyTask()
 	tasks, examines := loaded.InvestigationTasks(), loaded.Who.Has(cases.ExaminerRoles...) && !loaded.HasOwnInterest()
 	texts := examines || len(tasks) > 0
-	names := examines || (slices.ContainsFunc(tasks, cases.IsDecidingTask) && !loaded.HasOwnInterest())
+	names := examines || (slices.ContainsFunc(tasks, record.Task.IsDeciding) && !loaded.HasOwnInterest())
 	all, err := s.Cases.Objections(ctx, number)
 	if err != nil {
 		return out, err

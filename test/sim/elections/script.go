@@ -12,6 +12,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/dayplan"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/sampleform"
@@ -143,18 +144,18 @@ func (e *ScriptedElection) Board() (b elections.ElectionBoard) {
 
 // Days are the days that the board shows for some steps.
 func (e *ScriptedElection) Days(keys ...string) []string {
-	return e.marks(keys, func(m cases.DayMark) string { return m.Day.String() })
+	return e.marks(keys, func(m dayplan.DayMark) string { return m.Day.String() })
 }
 
 // states are the states that the board shows for some steps.
 func (e *ScriptedElection) states(keys ...string) []string {
-	return e.marks(keys, func(m cases.DayMark) string { return m.State })
+	return e.marks(keys, func(m dayplan.DayMark) string { return m.State })
 }
 
-func (e *ScriptedElection) marks(keys []string, read func(cases.DayMark) string) (values []string) {
+func (e *ScriptedElection) marks(keys []string, read func(dayplan.DayMark) string) (values []string) {
 	line := e.Board().Line
 	for _, key := range keys {
-		values = append(values, read(line[slices.IndexFunc(line, func(m cases.DayMark) bool { return m.Key == key })]))
+		values = append(values, read(line[slices.IndexFunc(line, func(m dayplan.DayMark) bool { return m.Key == key })]))
 	}
 	return values
 }

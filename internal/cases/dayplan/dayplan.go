@@ -1,4 +1,8 @@
-package cases
+// Package dayplan computes the dates of a case that all follow from one key date, such as election day, and marks each
+// as done, late or coming.
+//
+// Begin with [Service.Schedule].
+package dayplan
 
 import (
 	"cmp"
@@ -7,25 +11,47 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
+	"gongzhi/internal/clock"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/procedure/schedule"
 	"gongzhi/internal/record"
 )
 
-// stageEndDays returns the lastEndDays of a schedule, and the day of filing under "". In an election, a round that
+// Service computes schedules.
+type Service struct {
+	Cases   Cases
+	Reader  Reader
+	Intakes map[procedure.Kind]hook.Intake
+	Clock   clock.Clock
+}
+
+// Cases is the part of the case service that this package calls.
+type Cases interface {
+	FiledForm(ctx context.Context, number string) (procedure.Filing, []byte, error)
+	Procedure(kind procedure.Kind) (procedure.Procedure, bool)
+}
+
+// Reader is the part of the store that this package reads.
+type Reader interface {
+	CaseDesk(ctx context.Context, scope record.Scope, number string) (record.Desk, error)
+	Events(ctx context.Context, number string, afterSeq int64, limit int) ([]procedure.Event, error)
+}
+
+// stageEndDays returns the LastEndDays of a schedule, and the day of filing under "". In an election, a round that
 // ended without an answer does not count.
 func stageEndDays(kind procedure.Procedure, c record.Case, desk record.Desk) map[string]calendar.Date {
 	counted := slices.DeleteFunc(slices.Clone(desk.Stages), func(round record.Stage) bool {
 		return kind.Board == procedure.Elections && round.Left != nil && round.Text == ""
 	})
-	done := lastEndDays(counted, desk.Tasks)
+	done := LastEndDays(counted, desk.Tasks)
 	done[""] = calendar.DateOf(c.StartedAt)
 	return done
 }
 
-// lastEndDays returns the day on which each stage last ended, by name. A stage that is open again is left out. rounds
+// LastEndDays returns the day on which each stage last ended, by name. A stage that is open again is left out. rounds
 // are in the order in which they were entered.
-func lastEndDays(rounds []record.Stage, tasks []record.Task) map[string]calendar.Date {
+func LastEndDays(rounds []record.Stage, tasks []record.Task) map[string]calendar.Date {
 	days := map[string]calendar.Date{}
 	for _, round := range rounds {
 		delete(days, round.Stage)
@@ -69,17 +95,17 @@ type Schedule struct {
 // Schedule computes all dates of a case from the key date in its form, such as election day; a non-zero other
 // replaces that date. It stores nothing. The case's intake must have PlanDays, and the caller must have checked
 // that the user sees the case.
-func (s *Service) Schedule(
+func (s Service) Schedule(
 	ctx context.Context, cal *calendar.Calendar, c record.Case, other calendar.Date,
 ) (out Schedule, err error) {
 	if out.Desk, err = s.Reader.CaseDesk(ctx, access.Everything, c.Number); err != nil {
 		return out, err
 	}
-	if out.Filed, out.Form, err = s.FiledForm(ctx, c.Number); err != nil {
+	if out.Filed, out.Form, err = s.Cases.FiledForm(ctx, c.Number); err != nil {
 		return out, err
 	}
 
-	kind, _ := s.Procedure(c.Kind)
+	kind, _ := s.Cases.Procedure(c.Kind)
 	out.Done = stageEndDays(kind, c, out.Desk)
 	events, err := s.Reader.Events(ctx, c.Number, 0, 0)
 	if err != nil {
@@ -99,16 +125,6 @@ func (s *Service) Schedule(
 
 	out.Line = markDays(out.Plan, out.Done, today)
 	return out, err
-}
-
-// FiledForm returns a case's original filing and its current form.
-func (s *Service) FiledForm(ctx context.Context, number string) (procedure.Filing, []byte, error) {
-	filed, err := s.Filed(ctx, number)
-	if err != nil {
-		return filed, nil, err
-	}
-	current, err := s.Reader.CaseForm(ctx, number)
-	return filed, current, err
 }
 
 // markDays returns a plan's steps sorted by day, each with its state (done, late, today, coming) and the plan's warning

@@ -1,4 +1,4 @@
-package cases
+package formdiff
 
 import (
 	"cmp"
@@ -18,10 +18,10 @@ import (
 // Most values are simply shown before and after, such as 8,000 and 6,000 yuan. Two kinds need other words: uploaded
 // files, whose ids mean nothing to a reader, and lists, in which he would have to search for the item that differs.
 
-// describeReplacement describes how a field has changed from the JSON value before to the JSON value after. The result
+// DescribeReplacement describes how a field has changed from the JSON value before to the JSON value after. The result
 // may have several entries, as for a list of rows in which two cells have changed.
-func (loaded Loaded) describeReplacement(
-	layout formLayout, field string, before, after json.RawMessage,
+func (c Comparer) DescribeReplacement(
+	layout Layout, field string, before, after json.RawMessage,
 ) []procedure.ChangedValue {
 	change := procedure.ChangedValue{Field: field, Title: cmp.Or(layout.Properties[field].Title, field)}
 
@@ -35,19 +35,11 @@ func (loaded Loaded) describeReplacement(
 	newItems := decodeListItems(after)
 	isSet := layout.Properties[field].UniqueItems
 	if isComparedByMembership(oldItems, newItems, isSet) {
-		change.Was, change.Now = loaded.describeRemovedAndAdded(field, oldItems, newItems, isSet)
+		change.Was, change.Now = c.describeRemovedAndAdded(field, oldItems, newItems, isSet)
 		return []procedure.ChangedValue{change}
 	}
 
-	return loaded.describeAllChanges(formOf(field, before), formOf(field, after))
-}
-
-// describeAllChanges returns the values in which two forms differ, in their usual words, such as yuan for a sum of
-// money. It asks for no field to be left out, because those that the user may not read were removed before the versions
-// of the form were compared.
-func (loaded Loaded) describeAllChanges(oldForm, newForm json.RawMessage) []procedure.ChangedValue {
-	var noHiddenFields []string
-	return loaded.DescribeChanges(oldForm, newForm, noHiddenFields)
+	return c.Describe(formOf(field, before), formOf(field, after))
 }
 
 // describeReplacedFiles describes an upload by its number of files. If one scan is replaced by another, was is "1 份"
@@ -90,13 +82,13 @@ func isComparedByMembership(oldItems, newItems []json.RawMessage, isSet bool) bo
 //	A          A, B, C         增加 B、C（其余 1 项不变）  (B and C added; 1 other item unchanged)
 //	A, B       A          B    删除（其余 1 项不变）  (deleted; 1 other item unchanged)
 //	A, B       A, C       B    C（其余 1 项不变）  (C; 1 other item unchanged)
-func (loaded Loaded) describeRemovedAndAdded(
+func (c Comparer) describeRemovedAndAdded(
 	field string, oldItems, newItems []json.RawMessage, isSet bool,
 ) (was, now string) {
 	removed := itemsNotIn(oldItems, newItems)
 	added := itemsNotIn(newItems, oldItems)
-	was = loaded.nameItems(field, removed)
-	now = loaded.nameItems(field, added)
+	was = c.nameItems(field, removed)
+	now = c.nameItems(field, added)
 
 	switch {
 	case len(removed) == 0:
@@ -108,7 +100,7 @@ func (loaded Loaded) describeRemovedAndAdded(
 	switch kept := itemsNotIn(oldItems, removed); {
 	case len(kept) == 0:
 	case isSet && len(kept) <= maxNamedItems:
-		now += "（保留 " + loaded.nameItems(field, kept) + "）"
+		now += "（保留 " + c.nameItems(field, kept) + "）"
 	default:
 		now += fmt.Sprintf("（其余 %d 项不变）", len(kept))
 	}
@@ -129,12 +121,12 @@ func itemsNotIn(items, others []json.RawMessage) []json.RawMessage {
 }
 
 // nameItems returns some items of a list field as one text, such as "乙、丙". It returns "" if there are none.
-func (loaded Loaded) nameItems(field string, items []json.RawMessage) string {
+func (c Comparer) nameItems(field string, items []json.RawMessage) string {
 	list, _ := json.Marshal(slicex.Map(items, nameOrWholeItem)) // the items are valid JSON
 
 	// Comparing with an empty form yields the usual words for each value, such as a community's name for its code.
 	emptyForm := json.RawMessage("{}")
-	described := loaded.describeAllChanges(emptyForm, formOf(field, list))
+	described := c.Describe(emptyForm, formOf(field, list))
 
 	texts := slicex.Map(described, func(value procedure.ChangedValue) string { return value.Now })
 	return strings.Join(texts, "、")
@@ -143,7 +135,7 @@ func (loaded Loaded) nameItems(field string, items []json.RawMessage) string {
 // nameOrWholeItem shortens a row to its name, so {"name":"乙","sex":"male"} becomes "乙". An item without a name is
 // returned as it is.
 func nameOrWholeItem(item json.RawMessage) json.RawMessage {
-	if name := DecodeFields(item)["name"]; name != nil {
+	if name := decodeFields(item)["name"]; name != nil {
 		return name
 	}
 	return item

@@ -1,4 +1,4 @@
-package cases
+package formdiff
 
 import (
 	"encoding/json"
@@ -21,9 +21,9 @@ import (
 
 // listReplacedFields returns the sorted names of the fields that version has changed. before holds the fields of the
 // previous version, and after those of version itself.
-func (loaded Loaded) listReplacedFields(version record.FormVersion, before, after map[string]json.RawMessage) []string {
-	stage, _ := loaded.Proc.Stage(version.Stage)
-	edit := formEdit{loaded: loaded, version: version, stage: stage}
+func (c Comparer) listReplacedFields(version record.FormVersion, before, after map[string]json.RawMessage) []string {
+	stage, _ := c.Proc.Stage(version.Stage)
+	edit := formEdit{comparer: c, version: version, stage: stage}
 
 	inEitherVersion := map[string]json.RawMessage{}
 	maps.Copy(inEitherVersion, before)
@@ -37,9 +37,9 @@ func (loaded Loaded) listReplacedFields(version record.FormVersion, before, afte
 
 // formEdit is the answer or the correction that has produced one version of a case's form.
 type formEdit struct {
-	loaded  Loaded // the case, with its procedure and its tasks
-	version record.FormVersion
-	stage   procedure.Stage // the stage that was answered; the zero value if the version names none
+	comparer Comparer
+	version  record.FormVersion
+	stage    procedure.Stage // the stage that was answered; the zero value if the version names none
 }
 
 // countsAsChange reports whether the edit has changed a field. before or after is nil if the field is empty in that
@@ -50,7 +50,7 @@ func (e formEdit) countsAsChange(field string, before, after json.RawMessage) bo
 	isAskedHere := slices.Contains(e.stage.Asks, field)
 
 	switch {
-	case e.loaded.Proc.SaysTheSame(field, before, after):
+	case e.comparer.Proc.SaysTheSame(field, before, after):
 		// The set of communities A and B is the same as that of B and A.
 		return false
 
@@ -98,13 +98,13 @@ func (e formEdit) countsAsChange(field string, before, after json.RawMessage) bo
 // A district's own procedure computes a field by a formula from other fields, such as a total from a price and a
 // quantity. That total changes because somebody has changed what he entered, so it is compared like any other field.
 func (e formEdit) isComputedByBuiltInProcedure(field string) bool {
-	return e.isProcedureBuiltIn() && slices.Contains(e.loaded.Proc.Computed, field)
+	return e.isProcedureBuiltIn() && slices.Contains(e.comparer.Proc.Computed, field)
 }
 
 // isProcedureBuiltIn reports whether the case's procedure is written in Go, as the purchase is, and not defined as data
 // by a district.
 func (e formEdit) isProcedureBuiltIn() bool {
-	return e.loaded.Proc.Definition == "" // Definition is the hash of a district's data
+	return e.comparer.Proc.Definition == "" // Definition is the hash of a district's data
 }
 
 // isTableOfAnswers reports whether the field collects one row from each unit or for each period. When the third of five
@@ -125,7 +125,7 @@ func (e formEdit) isEnteredAfreshAtAnotherStage(field string) bool {
 		return false
 	}
 
-	return slices.ContainsFunc(e.loaded.Proc.Stages, func(other procedure.Stage) bool {
+	return slices.ContainsFunc(e.comparer.Proc.Stages, func(other procedure.Stage) bool {
 		return other.Anew && slices.Contains(other.Asks, field)
 	})
 }
@@ -133,7 +133,7 @@ func (e formEdit) isEnteredAfreshAtAnotherStage(field string) bool {
 // mayReviseApplication reports whether the stage decides on the application, as a meeting does that grants 6,000 of the
 // 8,000 yuan requested, or lets the applicant submit it again after a reviewer has returned it.
 func (e formEdit) mayReviseApplication() bool {
-	return e.stage.Decides || rewritesApplication(e.stage)
+	return e.stage.Decides || e.stage.RewritesApplication()
 }
 
 // replacesEarlierRound reports whether the answer overwrites what an earlier round of the same stage has entered. If an
@@ -161,5 +161,5 @@ func (e formEdit) wasStageRepeated() bool {
 	isRepeat := func(round record.Stage) bool {
 		return round.Stage == e.version.Stage && round.Round > 1 && !round.Entered.After(e.version.At)
 	}
-	return slices.ContainsFunc(e.loaded.Tasks, isTaskOfRepeat) || slices.ContainsFunc(e.loaded.Stages, isRepeat)
+	return slices.ContainsFunc(e.comparer.Tasks, isTaskOfRepeat) || slices.ContainsFunc(e.comparer.Stages, isRepeat)
 }

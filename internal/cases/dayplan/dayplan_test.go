@@ -1,8 +1,9 @@
-package cases
+package dayplan
 
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -145,3 +146,6 @@ func TestOnlyAnOpenStepShowsWhatTheLawHasAgainstIt(t *testing.T) {
 
 	assert.Equal(t, []string{"", "不足二十日", ""}, slicex.Map(marks, func(m DayMark) string { return m.Risk }))
 }
+
+// noonOf returns noon of a day of October 2026.
+func noonOf(day int) time.Time { return casestest.InOctober(day).Start().Add(12 * time.Hour) }

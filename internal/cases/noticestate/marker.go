@@ -1,4 +1,8 @@
-package cases
+// Package noticestate gives public notices their state: current, amended, replaced or void. Notices are public, so no
+// scope applies.
+//
+// Begin with [Marker.Mark].
+package noticestate
 
 import (
 	"cmp"
@@ -10,6 +14,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
+	"gongzhi/internal/cases/casecache"
 	"gongzhi/internal/cases/damage"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/hook"
@@ -17,43 +22,45 @@ import (
 	"gongzhi/internal/slicex"
 )
 
-// This file gives notices their state: current, amended, replaced or void. Whatever shows a notice reads it through
-// here. Notices are public, so no scope applies.
-
-// CaseNotices returns the notices of a case as they are shown, oldest first.
-func (s *Service) CaseNotices(ctx context.Context, number string) ([]record.Notice, error) {
-	notices, err := s.Reader.CaseNotices(ctx, number)
-	if err != nil {
-		return nil, err
-	}
-	for i, n := range notices {
-		notices[i] = s.concealedNotice(ctx, n)
-	}
-	return notices, s.MarkNotices(ctx, notices)
+// Marker marks notices.
+type Marker struct {
+	Cases   Cases
+	Reader  Reader
+	Intakes map[procedure.Kind]hook.Intake
+	// Further are the features' functions that mark the board of a case by what only they know.
+	Further []func(ctx context.Context, number string, board *hook.NoticeBoard) error
+	// Boards keeps the board of each case, without the marks of Further.
+	Boards *casecache.Cache[*hook.NoticeBoard]
 }
 
-// loadNoticesToRepublish returns the marked notices of a case with their stored texts. Damage leaves them unmarked,
-// since it must not keep an operator from acting on the case.
-func (s *Service) loadNoticesToRepublish(ctx context.Context, number string) ([]record.Notice, error) {
-	notices, err := s.Reader.CaseNotices(ctx, number)
-	if err != nil {
-		return nil, err
-	}
-	_, err = damage.Split(s.MarkNotices(ctx, notices))
-	return notices, err
+// Cases is the part of the case service that this package calls.
+type Cases interface {
+	IntakeOf(ctx context.Context, p procedure.Procedure) (hook.Intake, error)
+	ProcedureOf(ctx context.Context, kind procedure.Kind, version int) (procedure.Procedure, error)
 }
 
-// MarkNotices sets State, StateNote and Successors in notices, which may be of several cases.
-func (s *Service) MarkNotices(ctx context.Context, notices []record.Notice) error {
+// Reader is the part of the store that this package reads.
+type Reader interface {
+	Case(ctx context.Context, scope record.Scope, number string) (record.Case, error)
+	CaseNotices(ctx context.Context, number string) ([]record.Notice, error)
+	Events(ctx context.Context, number string, afterSeq int64, limit int) ([]procedure.Event, error)
+	EventsOfTypes(
+		ctx context.Context, number string, upTo int64, types []procedure.EventType,
+	) ([]procedure.Event, error)
+	Notice(ctx context.Context, id string) (record.Notice, error)
+}
+
+// Mark sets State, StateNote and Successors in notices, which may be of several cases.
+func (m Marker) Mark(ctx context.Context, notices []record.Notice) error {
 	boards := map[string]boardLoader{}
 	for i, n := range notices {
 		if boards[n.Case] == nil {
 			boards[n.Case] = sync.OnceValues(func() (*hook.NoticeBoard, error) {
-				return s.loadNoticeBoard(ctx, n.Case)
+				return m.loadNoticeBoard(ctx, n.Case)
 			})
 		}
 
-		err := s.markNotice(ctx, &notices[i], boards[n.Case], notices)
+		err := m.markNotice(ctx, &notices[i], boards[n.Case], notices)
 		if err == nil {
 			continue
 		}
@@ -69,7 +76,7 @@ func (s *Service) MarkNotices(ctx context.Context, notices []record.Notice) erro
 type boardLoader func() (*hook.NoticeBoard, error)
 
 // markNotice marks n by the board of its case. It looks for successors among known first.
-func (s *Service) markNotice(
+func (m Marker) markNotice(
 	ctx context.Context, n *record.Notice, loadBoard boardLoader, known []record.Notice,
 ) (err error) {
 	var found []hook.Overtaking
@@ -79,7 +86,7 @@ func (s *Service) markNotice(
 			return err
 		}
 		found = board.Overtakings(n.ID)
-		if err := s.addCorrectionsOfOriginal(ctx, n, board); err != nil {
+		if err := m.addCorrectionsOfOriginal(ctx, n, board); err != nil {
 			return err
 		}
 	}
@@ -95,7 +102,7 @@ func (s *Service) markNotice(
 		}
 		successor, isKnown := slicex.Find(known, hasNoticeID(o.By))
 		if !isKnown {
-			if successor, err = s.Reader.Notice(ctx, o.By); err != nil {
+			if successor, err = m.Reader.Notice(ctx, o.By); err != nil {
 				return err
 			}
 		}
@@ -107,7 +114,7 @@ func (s *Service) markNotice(
 }
 
 // addCorrectionsOfOriginal gives an operator's copy (补公示) the corrections of the notice whose text it repeats.
-func (s *Service) addCorrectionsOfOriginal(ctx context.Context, n *record.Notice, board *hook.NoticeBoard) error {
+func (m Marker) addCorrectionsOfOriginal(ctx context.Context, n *record.Notice, board *hook.NoticeBoard) error {
 	isOriginal := func(id string) bool {
 		return slices.ContainsFunc(board.Notices, func(p procedure.PostedNotice) bool { return p.Notice == id })
 	}
@@ -115,7 +122,7 @@ func (s *Service) addCorrectionsOfOriginal(ctx context.Context, n *record.Notice
 		return nil
 	}
 
-	stored, err := s.Reader.CaseNotices(ctx, n.Case) // the text of n may be concealed
+	stored, err := m.Reader.CaseNotices(ctx, n.Case) // the text of n may be concealed
 	at := slices.IndexFunc(stored, hasNoticeID(n.ID))
 	if err != nil || at < 0 {
 		return err
@@ -135,54 +142,54 @@ func hasNoticeID(id string) func(record.Notice) bool {
 }
 
 // loadNoticeBoard returns the notices of a case, marked by its procedure and by the extensions.
-func (s *Service) loadNoticeBoard(ctx context.Context, number string) (*hook.NoticeBoard, error) {
-	kase, err := s.Reader.Case(ctx, access.Everything, number)
+func (m Marker) loadNoticeBoard(ctx context.Context, number string) (*hook.NoticeBoard, error) {
+	kase, err := m.Reader.Case(ctx, access.Everything, number)
 	if err != nil {
 		return nil, err
 	}
-	p, err := s.ProcedureOf(ctx, kase.Kind, kase.Version)
+	p, err := m.Cases.ProcedureOf(ctx, kase.Kind, kase.Version)
 	if err != nil {
 		return nil, err
 	}
 
 	_, isPast := procedure.PastOf(ctx, number)
-	board, isKnown := s.noticeBoards.GetCase(kase)
+	board, isKnown := m.Boards.GetCase(kase)
 	if isPast || !isKnown {
-		if board, err = s.deriveNoticeBoard(ctx, p, number); err != nil {
+		if board, err = m.deriveNoticeBoard(ctx, p, number); err != nil {
 			return nil, err
 		}
 		if !isPast {
-			s.noticeBoards.PutCase(kase, board)
+			m.Boards.PutCase(kase, board)
 		}
 	}
 
 	board = board.Clone()
-	for _, e := range s.Extensions {
-		if e.MarkNotices != nil && err == nil {
-			err = e.MarkNotices(ctx, number, board)
+	for _, mark := range m.Further {
+		if err == nil {
+			err = mark(ctx, number, board)
 		}
 	}
 	return board, err
 }
 
 // deriveNoticeBoard returns the notices of a case as its events alone mark them.
-func (s *Service) deriveNoticeBoard(
+func (m Marker) deriveNoticeBoard(
 	ctx context.Context, p procedure.Procedure, number string,
 ) (_ *hook.NoticeBoard, err error) {
-	intake := s.Intakes[p.Kind] // a program may lack the feature of an old case
+	intake := m.Intakes[p.Kind] // a program may lack the feature of an old case
 	if p.Definition != "" {
-		if intake, err = s.IntakeOf(ctx, p); err != nil {
+		if intake, err = m.Cases.IntakeOf(ctx, p); err != nil {
 			return nil, err
 		}
 	}
 
-	events, err := s.Reader.EventsOfTypes(ctx, number, math.MaxInt64, hook.NoticeBoardEvents())
+	events, err := m.Reader.EventsOfTypes(ctx, number, math.MaxInt64, hook.NoticeBoardEvents())
 	if err != nil {
 		return nil, err
 	}
 	var readErr error
 	board, err := hook.NewNoticeBoard(intake, events, func() (all []procedure.Event, _ error) {
-		all, readErr = s.Reader.Events(ctx, number, 0, 0)
+		all, readErr = m.Reader.Events(ctx, number, 0, 0)
 		return all, readErr
 	})
 	return board, cmp.Or(readErr, damage.Of(number, err))

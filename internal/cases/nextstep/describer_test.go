@@ -1,4 +1,4 @@
-package cases
+package nextstep
 
 import (
 	"encoding/json"
@@ -17,7 +17,7 @@ import (
 
 func TestAnAnswerThatNamesNoStageTakesItsNextStepFromTheGraph(t *testing.T) {
 	t.Parallel()
-	loaded := Loaded{
+	describer := Describer{
 		Proc: procedure.Procedure{
 			Graph: &procedure.Graph{
 				Steps: []procedure.GraphStep{
@@ -34,29 +34,29 @@ func TestAnAnswerThatNamesNoStageTakesItsNextStepFromTheGraph(t *testing.T) {
 	}
 	task := record.Task{Stage: "review"}
 	agree := procedure.Option{Answer: procedure.Agree, Label: "同意", Effect: procedure.Forward}
-	require.Equal(t, "下一步：发放（街道社区办）。", loaded.describeNextStep(agree, task))
-	require.Equal(t, "同意，转入发放", loaded.nameConsequence(agree, task))
-	require.Equal(t, "不同意，结束办件", loaded.nameConsequence(procedure.Option{Answer: procedure.Object, Label: "不同意"}, task))
-	require.Empty(t, loaded.nameConsequence(agree, record.Task{Stage: "review", Sign: procedure.All}),
+	require.Equal(t, "下一步：发放（街道社区办）。", describer.Describe(agree, task))
+	require.Equal(t, "同意，转入发放", describer.NameConsequence(agree, task))
+	require.Equal(t, "不同意，结束办件", describer.NameConsequence(procedure.Option{Answer: procedure.Object, Label: "不同意"}, task))
+	require.Empty(t, describer.NameConsequence(agree, record.Task{Stage: "review", Sign: procedure.All}),
 		"one of several decides nothing alone")
 
-	loaded.Proc.Graph.Edges = append(loaded.Proc.Graph.Edges[:1], procedure.GraphEdge{
+	describer.Proc.Graph.Edges = append(describer.Proc.Graph.Edges[:1], procedure.GraphEdge{
 		From:      "review",
 		To:        "end",
 		AnyAnswer: true,
 	})
-	require.Equal(t, "下一步：通常为发放（街道社区办）。也可能为办件结束（不予发放）。", loaded.describeNextStep(agree, task))
-	require.Empty(t, loaded.nameConsequence(agree, task))
+	require.Equal(t, "下一步：通常为发放（街道社区办）。也可能为办件结束（不予发放）。", describer.Describe(agree, task))
+	require.Empty(t, describer.NameConsequence(agree, task))
 
-	loaded.Proc.Stages = []procedure.Stage{{Name: "pay", Title: "发放"}}
+	describer.Proc.Stages = []procedure.Stage{{Name: "pay", Title: "发放"}}
 	agree.Then = []string{"pay"}
-	require.Contains(t, loaded.describeNextStep(agree, task), "通常为发放",
+	require.Contains(t, describer.Describe(agree, task), "通常为发放",
 		"a stage that the answer names is no more certain")
 }
 
 func TestStepsThatMayBeSkippedAreSummedUp(t *testing.T) {
 	t.Parallel()
-	loaded := Loaded{
+	describer := Describer{
 		Proc: procedure.Procedure{
 			Graph: &procedure.Graph{
 				Steps: []procedure.GraphStep{
@@ -70,13 +70,13 @@ func TestStepsThatMayBeSkippedAreSummedUp(t *testing.T) {
 			},
 		},
 	}
-	said := loaded.describeNextStep(procedure.Option{Answer: procedure.Agree}, record.Task{Stage: "scheme"})
+	said := describer.Describe(procedure.Option{Answer: procedure.Agree}, record.Task{Stage: "scheme"})
 	require.Equal(t, "下一步：视情况先经过选民登记等环节，随后为办结。", said)
 
 	detour := procedure.GraphEdge{From: "scheme", To: "scheme", Label: "人数不足", AnyAnswer: true}
-	loaded.Proc.Graph.Steps[0].Title = "方案"
-	loaded.Proc.Graph.Edges = append(loaded.Proc.Graph.Edges, detour)
-	said = loaded.describeNextStep(procedure.Option{Answer: procedure.Agree}, record.Task{Stage: "scheme"})
+	describer.Proc.Graph.Steps[0].Title = "方案"
+	describer.Proc.Graph.Edges = append(describer.Proc.Graph.Edges, detour)
+	said = describer.Describe(procedure.Option{Answer: procedure.Agree}, record.Task{Stage: "scheme"})
 	require.Equal(t, "下一步：视情况先经过选民登记等环节，随后为办结。也可能为方案（人数不足）。", said)
 }
 
@@ -91,7 +91,7 @@ func TestTheEndIsNotPromisedWhileSomethingElseRuns(t *testing.T) {
 	t.Parallel()
 	report := procedure.Option{Answer: procedure.Report, Label: "报送"}
 	own := record.Task{ID: "1", Stage: "progress", State: record.TaskOpen}
-	loaded := Loaded{
+	describer := Describer{
 		Proc: procedure.Procedure{
 			Graph: &procedure.Graph{
 				Steps: []procedure.GraphStep{
@@ -104,23 +104,23 @@ func TestTheEndIsNotPromisedWhileSomethingElseRuns(t *testing.T) {
 			},
 		},
 	}
-	loaded.Tasks = []record.Task{own}
-	require.Equal(t, "下一步：办结。", loaded.describeNextStep(report, own))
+	describer.Tasks = []record.Task{own}
+	require.Equal(t, "下一步：办结。", describer.Describe(report, own))
 
-	loaded.Tasks = append(loaded.Tasks, record.Task{ID: "2", Stage: "progress", State: record.TaskOpen})
-	loaded.Proc.Graph.Steps = append(loaded.Proc.Graph.Steps, procedure.GraphStep{
+	describer.Tasks = append(describer.Tasks, record.Task{ID: "2", Stage: "progress", State: record.TaskOpen})
+	describer.Proc.Graph.Steps = append(describer.Proc.Graph.Steps, procedure.GraphStep{
 		Kind:  procedure.StepWait,
 		Title: "执行期",
 		Group: "work",
 	})
-	require.Equal(t, "下一步：待「执行期」结束、其他待办全部完成后，办结。", loaded.describeNextStep(report, own))
-	require.Empty(t, loaded.nameConsequence(report, own))
+	require.Equal(t, "下一步：待「执行期」结束、其他待办全部完成后，办结。", describer.Describe(report, own))
+	require.Empty(t, describer.NameConsequence(report, own))
 }
 
 func TestOnlyTheLastOfSeveralReviewsLeadsOn(t *testing.T) {
 	t.Parallel()
 	agree := procedure.Option{Answer: procedure.Agree, Label: "同意"}
-	loaded := Loaded{
+	describer := Describer{
 		Proc: procedure.Procedure{
 			Graph: &procedure.Graph{
 				Steps: []procedure.GraphStep{
@@ -132,21 +132,21 @@ func TestOnlyTheLastOfSeveralReviewsLeadsOn(t *testing.T) {
 			},
 		},
 	}
-	loaded.Tasks = []record.Task{
+	describer.Tasks = []record.Task{
 		{Stage: "fire", State: record.TaskOpen},
 		{Stage: "site", Title: "城管审查", State: record.TaskOpen},
 	}
-	require.Empty(t, loaded.nameConsequence(agree, loaded.Tasks[0]))
-	require.Equal(t, "下一步：待「城管审查」办理完成后，施工。", loaded.describeNextStep(agree, loaded.Tasks[0]))
+	require.Empty(t, describer.NameConsequence(agree, describer.Tasks[0]))
+	require.Equal(t, "下一步：待「城管审查」办理完成后，施工。", describer.Describe(agree, describer.Tasks[0]))
 
-	loaded.Tasks[1].State = record.TaskDone
-	require.Equal(t, "同意，转入施工", loaded.nameConsequence(agree, loaded.Tasks[0]))
+	describer.Tasks[1].State = record.TaskDone
+	require.Equal(t, "同意，转入施工", describer.NameConsequence(agree, describer.Tasks[0]))
 }
 
 func TestTiersAreNamedAsAlternatives(t *testing.T) {
 	t.Parallel()
 	agree := []procedure.Answer{procedure.Agree}
-	loaded := Loaded{
+	describer := Describer{
 		Proc: procedure.Procedure{
 			Graph: &procedure.Graph{
 				Steps: []procedure.GraphStep{
@@ -162,7 +162,7 @@ func TestTiersAreNamedAsAlternatives(t *testing.T) {
 		},
 	}
 
-	said := loaded.describeNextStep(procedure.Option{Answer: procedure.Agree}, record.Task{Stage: "check"})
+	said := describer.Describe(procedure.Option{Answer: procedure.Agree}, record.Task{Stage: "check"})
 	require.Equal(t, "下一步：副主任审批（500 元以下），或主任审批（超过 500 元）。", said)
 }
 
@@ -175,9 +175,9 @@ func TestABranchIsNamedOnlyIfTheCaseCanTakeIt(t *testing.T) {
 	g := graph.New(graph.Step(check), graph.Step(head).When("大额的", isLarge), graph.End())
 
 	hint := func(facts string) string {
-		loaded := Loaded{Proc: procedure.Procedure{Stages: []procedure.Stage{check, head}, Graph: g}}
-		loaded.branches = newCaseBranches(g, procedure.Filing{Facts: []byte(facts)})
-		return loaded.describeNextStep(agree, record.Task{Stage: check.Name})
+		describer := Describer{Proc: procedure.Procedure{Stages: []procedure.Stage{check, head}, Graph: g}}
+		describer.Branches = NewBranches(g, procedure.Filing{Facts: []byte(facts)})
+		return describer.Describe(agree, record.Task{Stage: check.Name})
 	}
 	require.Contains(t, hint(`{"large": true}`), head.Title)
 	require.Equal(t, "下一步：办结。", hint(`{}`))
@@ -188,20 +188,20 @@ func TestABranchIsNamedOnlyIfTheCaseCanTakeIt(t *testing.T) {
 
 func TestNextStepsOfADefinitionAreInAClerksWords(t *testing.T) {
 	t.Parallel()
-	loaded := Loaded{Proc: procedure.Procedure{ExecutionName: "已准假", Graph: &procedure.Graph{}}}
-	loaded.Proc.Definition = "1"
+	describer := Describer{Proc: procedure.Procedure{ExecutionName: "已准假", Graph: &procedure.Graph{}}}
+	describer.Proc.Definition = "1"
 	head := procedure.GraphStep{Kind: procedure.StepTask, Title: "审批", Who: "主任", When: "「起止天数」不少于 2"}
-	require.Equal(t, "下一步：审批（主任）。", loaded.describeFollowing("", "", []procedure.GraphStep{head}))
+	require.Equal(t, "下一步：审批（主任）。", describer.describeFollowing("", "", []procedure.GraphStep{head}))
 	rest := []procedure.GraphStep{{Kind: procedure.StepWait, Title: "假期结束"}, usualEnd()}
-	require.Equal(t, "下一步：无需再审批，假期结束后自动办结。", loaded.describeFollowing("", "", rest))
+	require.Equal(t, "下一步：无需再审批，假期结束后自动办结。", describer.describeFollowing("", "", rest))
 }
 
 func TestOnlyAReferralAnnouncesTheRuling(t *testing.T) {
 	t.Parallel()
-	loaded := Loaded{Proc: consent.Procedure()}
+	describer := Describer{Proc: consent.Procedure()}
 	hint := func(answer procedure.Answer) string {
 		option, _ := consent.Settle.Option(answer)
-		return loaded.describeNextStep(option, record.Task{Stage: consent.Settle.Name})
+		return describer.Describe(option, record.Task{Stage: consent.Settle.Name})
 	}
 	require.NotContains(t, hint(procedure.Submit), "认定表决效力")
 	require.Contains(t, hint(consent.Refer), "下一步：认定表决效力")
@@ -209,10 +209,10 @@ func TestOnlyAReferralAnnouncesTheRuling(t *testing.T) {
 
 func TestASupplementIsTheResidentsOwn(t *testing.T) {
 	t.Parallel()
-	loaded := Loaded{Proc: library.Template("lift").Expand().Procedure()}
-	stage, _ := loaded.Proc.Stage("screen")
+	describer := Describer{Proc: library.Template("lift").Expand().Procedure()}
+	stage, _ := describer.Proc.Stage("screen")
 	option, _ := stage.Option(flow.AskSupplement)
-	require.Contains(t, loaded.describeNextStep(option, record.Task{Stage: stage.Name}), "补正（申请人，可由社区主任代办）")
+	require.Contains(t, describer.Describe(option, record.Task{Stage: stage.Name}), "补正（申请人，可由社区主任代办）")
 }
 
 // usualEnd returns the step at which a case is completed.
@@ -227,9 +227,9 @@ func TestTheNextStepHasTheTitleThatItHasInThisCase(t *testing.T) {
 		text, err := json.Marshal(facts)
 		require.NoError(t, err)
 
-		loaded := Loaded{Proc: admission.Procedure()}
-		loaded.branches = newCaseBranches(loaded.Proc.Graph, procedure.Filing{Facts: text})
-		return loaded.describeNextStep(stage.Options[0], record.Task{Stage: stage.Name})
+		describer := Describer{Proc: admission.Procedure()}
+		describer.Branches = NewBranches(describer.Proc.Graph, procedure.Filing{Facts: text})
+		return describer.Describe(stage.Options[0], record.Task{Stage: stage.Name})
 	}
 
 	require.Contains(t, next(admission.Publication, admission.Facts{NoMoney: true, Version: 3}), "下一步：接收任务")

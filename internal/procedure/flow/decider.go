@@ -25,7 +25,9 @@ const (
 // defaultAppeal names no remedy and no period, because these depend on the law of each procedure.
 const defaultAppeal = "如有异议，可向作出决定的单位或其上级单位反映。"
 
-func VariableFor(name string) string   { return "{" + name + "}" }
+// VariableFor returns the name as a text quotes it: in braces.
+func VariableFor(name string) string { return "{" + name + "}" }
+
 func unitVariable(stage string) string { return VariableFor(stage + "." + procedure.PartUnit) }
 
 func isDeciderVariable(name string) bool {

@@ -41,6 +41,7 @@ func Digest(text []byte) string {
 	return hex.EncodeToString(sum[:])
 }
 
+// MustMarshal returns the JSON of a definition or of a part of it.
 func MustMarshal(v any) []byte {
 	text, err := json.Marshal(v)
 	if err != nil {

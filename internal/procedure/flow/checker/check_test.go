@@ -94,7 +94,7 @@ func TestPlantedMistakes(t *testing.T) {
 		{
 			"then.nowhere callback",
 			func(d *flow.Definition) {
-				flowtest.Insert(d, "done", flow.Line{Name: "both", Side: []flow.Lane{{[]flow.Line{flowtest.Ask("inner")}}}})
+				flowtest.Insert(d, "done", flow.Line{Name: "both", Side: []flow.Lane{{Do: []flow.Line{flowtest.Ask("inner")}}}})
 				callback(d).Then = "inner"
 			},
 		},
@@ -122,7 +122,7 @@ func TestPlantedMistakes(t *testing.T) {
 			func(d *flow.Definition) {
 				second := flowtest.Ask("second")
 				second.When = []flow.Test{{Of: "first", Is: []string{"agree"}}}
-				flowtest.Insert(d, "done", flow.Line{Name: "both", Side: []flow.Lane{{[]flow.Line{flowtest.Ask("first")}}, {[]flow.Line{second}}}})
+				flowtest.Insert(d, "done", flow.Line{Name: "both", Side: []flow.Lane{{Do: []flow.Line{flowtest.Ask("first")}}, {Do: []flow.Line{second}}}})
 			},
 		},
 		{
@@ -130,7 +130,7 @@ func TestPlantedMistakes(t *testing.T) {
 			func(d *flow.Definition) {
 				flowtest.Insert(d, "done", flow.Line{
 					Name: "both",
-					Side: []flow.Lane{{[]flow.Line{{Name: "stops", Clock: &flow.Act{Do: flow.Stop, Clock: "total"}}}}},
+					Side: []flow.Lane{{Do: []flow.Line{{Name: "stops", Clock: &flow.Act{Do: flow.Stop, Clock: "total"}}}}},
 				})
 			},
 		},
@@ -157,7 +157,7 @@ func TestPlantedMistakes(t *testing.T) {
 						Do:     []flow.Line{flowtest.Ask("monthly")},
 					},
 				}
-				flowtest.Insert(d, "done", flow.Line{Name: "each", Each: &flow.Each{"places", []flow.Line{every}}})
+				flowtest.Insert(d, "done", flow.Line{Name: "each", Each: &flow.Each{Of: "places", Do: []flow.Line{every}}})
 			},
 		},
 	} {
@@ -244,6 +244,6 @@ func TestAStageWithoutFieldsMayBeDoneByAllUnitsInAllPeriods(t *testing.T) {
 			Do:     []flow.Line{flowtest.Ask("monthly")},
 		},
 	}
-	flowtest.Insert(d, "done", flow.Line{Name: "each", Each: &flow.Each{"places", []flow.Line{every}}})
+	flowtest.Insert(d, "done", flow.Line{Name: "each", Each: &flow.Each{Of: "places", Do: []flow.Line{every}}})
 	require.NotContains(t, flowtest.Codes(Check(d).Flaws), "order.long monthly")
 }

@@ -42,8 +42,8 @@ func randomComputed(r *rand.Rand) (*flow.Definition, []flow.Test) {
 			}
 			if f.Op() == flow.OpBands {
 				f.Computed.Of, f.Computed.Bands = nil, []flow.Band{
-					{[]flow.Test{flowtest.Reaches(of[0], 1+r.Int64N(3))}, 1 + r.Int64N(3)},
-					{[]flow.Test{flowtest.Not(flowtest.Reaches(of[1], 1+r.Int64N(3)))}, 1},
+					{When: []flow.Test{flowtest.Reaches(of[0], 1+r.Int64N(3))}, Value: 1 + r.Int64N(3)},
+					{When: []flow.Test{flowtest.Not(flowtest.Reaches(of[1], 1+r.Int64N(3)))}, Value: 1},
 				}
 			} else if r.IntN(4) == 0 {
 				f.Most = 1 + r.Int64N(6)

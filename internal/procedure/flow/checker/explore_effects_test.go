@@ -30,7 +30,7 @@ func TestEffectsOnTheWayAreWarnedOf(t *testing.T) {
 	with := func(l flow.Line, change func(*flow.Line)) flow.Line { change(&l); return l }
 	when := func(l flow.Line, tests ...flow.Test) flow.Line { l.When = tests; return l }
 	side := func(a, b flow.Line) flow.Line {
-		return flow.Line{Name: "both", Side: []flow.Lane{{[]flow.Line{a}}, {[]flow.Line{b}}}}
+		return flow.Line{Name: "both", Side: []flow.Lane{{Do: []flow.Line{a}}, {Do: []flow.Line{b}}}}
 	}
 	letter := func(title string) flow.Line {
 		return flow.Line{Name: "letter", Issue: &flow.Issue{Title: title, Text: "特此告知。"}}

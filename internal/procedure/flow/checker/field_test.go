@@ -21,7 +21,7 @@ func TestSelectionsGiveTheOutcomesOfAllSubsets(t *testing.T) {
 		f := flow.Field{Name: "needs", Type: procedure.FieldChoices, Least: random.Int64N(4)}
 		f.Most = max(1, f.Least) + random.Int64N(3)
 		for i := range 6 {
-			f.Choices = append(f.Choices, flow.Choice{fmt.Sprint(i), fmt.Sprint("g", i/2)})
+			f.Choices = append(f.Choices, flow.Choice{Title: fmt.Sprint(i), Group: fmt.Sprint("g", i/2)})
 		}
 
 		d := &flow.Definition{Form: []flow.Field{f}, Order: []flow.Line{{}}}

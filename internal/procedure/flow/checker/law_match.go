@@ -177,7 +177,7 @@ func (names counterparts) translateComputed(c *flow.Computed) *flow.Computed {
 		own.Of = append(own.Of, names[name])
 	}
 	for _, b := range c.Bands {
-		own.Bands = append(own.Bands, flow.Band{names.translateTests(b.When), b.Value})
+		own.Bands = append(own.Bands, flow.Band{When: names.translateTests(b.When), Value: b.Value})
 	}
 	return &own
 }

@@ -63,7 +63,7 @@ func (w *drafter) writeBlock() []flow.Line {
 	case 1:
 		return []flow.Line{{
 			Name: fmt.Sprint("both", len(w.approvals)),
-			Side: []flow.Lane{{[]flow.Line{w.writeApproval()}}, {[]flow.Line{w.writeApproval()}}},
+			Side: []flow.Lane{{Do: []flow.Line{w.writeApproval()}}, {Do: []flow.Line{w.writeApproval()}}},
 		}}
 	case 2:
 		return []flow.Line{flowtest.NewWork(fmt.Sprint("check", len(w.approvals))), w.writeApproval()}

@@ -63,7 +63,7 @@ func TestSilenceIsFollowedToItsOutcome(t *testing.T) {
 			consent: true,
 		},
 		"lanes": {
-			change:  then(flow.Line{Name: "both", Side: []flow.Lane{{[]flow.Line{approval("a")}}, {[]flow.Line{approval("b")}}}}),
+			change:  then(flow.Line{Name: "both", Side: []flow.Lane{{Do: []flow.Line{approval("a")}}, {Do: []flow.Line{approval("b")}}}}),
 			silence: flow.Onward,
 			consent: true,
 		},

@@ -59,8 +59,10 @@ func Meeting() *flow.Definition {
 		"done",
 		flow.Line{
 			Name: "quorum",
-			When: []flow.Test{{Of: "came", Share: &flow.Share{rules.MoreThanHalf, "all"}, Not: true, Fixed: true}},
-			Go:   "review",
+			When: []flow.Test{
+				{Of: "came", Share: &flow.Share{Ratio: rules.MoreThanHalf, Of: "all"}, Not: true, Fixed: true},
+			},
+			Go: "review",
 		},
 		flow.Line{
 			Name: "hangs",
@@ -117,7 +119,7 @@ func Reaches(of string, n int64) flow.Test { return flow.Test{Of: of, AtLeast: &
 
 // ShareOf returns the test that a field reaches, or if strict exceeds, a share of the field base.
 func ShareOf(of string, num, den int64, strict bool, base string) flow.Test {
-	return flow.Test{Of: of, Share: &flow.Share{rules.Ratio{Num: num, Den: den, Strict: strict}, base}}
+	return flow.Test{Of: of, Share: &flow.Share{Ratio: rules.Ratio{Num: num, Den: den, Strict: strict}, Of: base}}
 }
 
 // Not returns the opposite test.

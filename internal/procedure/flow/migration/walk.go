@@ -161,7 +161,7 @@ func (r *migrationWalk) replayLine(to []flow.Line) {
 	}
 
 	if required && (done != nil || line.Go != "") {
-		r.carried = append(r.carried, flow.Done{line.Name, inner})
+		r.carried = append(r.carried, flow.Done{Line: line.Name, Inner: inner})
 	}
 	next, acts := r.walk.Next(to, result)
 	if required && line.Clock != nil {
@@ -179,7 +179,7 @@ func (r *migrationWalk) replayLine(to []flow.Line) {
 	if next.Out == "" {
 		next.Path = append(
 			slices.Clip(r.walk.Path),
-			flow.Visit{r.walk.At, r.next.ChangeableInputs(to, r.walk, r.after)},
+			flow.Visit{At: r.walk.At, Inputs: r.next.ChangeableInputs(to, r.walk, r.after)},
 		)
 		if flow.IndexOnPath(next.Path, next.At) >= 0 {
 			r.refuse("按新版，本办件须返回%s重新办理", r.next.DisplayName(to[next.At].Name))

@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/cases/invoices"
 	"gongzhi/internal/cases/nextstep"
 	"gongzhi/internal/cases/noticestate"
+	"gongzhi/internal/cases/payouts"
 	"gongzhi/internal/cases/preparations"
 	"gongzhi/internal/cases/printing"
 	"gongzhi/internal/cases/reseating"
@@ -148,3 +149,6 @@ func (s *Service) NoticeStates() noticestate.Marker {
 	}
 	return marker
 }
+
+// Repeats returns the finder of returned payments that have to be made again.
+func (s *Service) Repeats() payouts.Repeats { return payouts.Repeats{Store: s.Reader, Lists: s.Lists} }

@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/cases/casecache"
+	"gongzhi/internal/cases/payouts"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/procedure/jsontree"
@@ -288,7 +289,7 @@ func (p CasePast) AnswersWithOpinions() (answers []Entry) {
 		t := p.FindTask(answer.Task)
 		e := Entry{Event: answer.Event, Task: t, IsOpinion: true}
 		e.Files = p.filesOutsideForm(answer.Event)
-		e.IsPayment = p.HasPaid(t)
+		e.IsPayment = p.Ledger().HasPaid(t)
 		e.mayLackDay = p.MayHaveMissedDay(t)
 		hasContent := e.Note != "" || len(e.Files) > 0 || e.HasDay()
 		if t.State == record.TaskDone && hasContent && e.Actor.IsStaff() {
@@ -317,7 +318,7 @@ func (p CasePast) MayHaveMissedDay(t record.Task) bool {
 	}
 
 	isLaterRound := func(o record.Task) bool { return o.Stage == t.Stage && o.Round > t.Round }
-	return !t.Reached.IsZero() && t.Reached.Before(AnswerDay(t)) && !slices.ContainsFunc(p.Tasks, isLaterRound)
+	return !t.Reached.IsZero() && t.Reached.Before(payouts.AnswerDay(t)) && !slices.ContainsFunc(p.Tasks, isLaterRound)
 }
 
 // findRevealed returns the hidden fields that the user reads because they are the user's to correct.

@@ -58,19 +58,11 @@ func (s *Service) loadPayment(
 	}
 
 	payment := money.NewPayment(loaded.Proc, intake, events, stage, t.Set, payer, form)
-	payment.Open = loaded.stagesAwaitingAnswer()
+	payment.Open = loaded.Ledger().StagesAwaitingAnswer()
 	if t.Stage == stage.Name && t.Unfinished() {
 		payment = payment.OfRound(t.Round)
 	}
 	return payment, nil
-}
-
-func (loaded Loaded) stagesAwaitingAnswer() []procedure.Stage {
-	return slicex.Filter(loaded.Proc.Stages, func(stage procedure.Stage) bool {
-		return slices.ContainsFunc(loaded.Tasks, func(t record.Task) bool {
-			return t.Stage == stage.Name && t.Unfinished()
-		})
-	})
 }
 
 // describePayment returns the approvals and the warnings for the task of a paying stage. form is nil until the payer
@@ -126,33 +118,18 @@ func (s *Service) describePayment(
 // payer enters nothing. The doubt lacks the bank's reason, which may quote the account.
 func (s *Service) doubtRefusedRecipient(
 	ctx context.Context, loaded Loaded, t record.Task, form json.RawMessage,
-) (found procedure.Findings, err error) {
-	if len(loaded.payingTasks()) < 2 {
+) (procedure.Findings, error) {
+	if len(loaded.Ledger().PayingTasks()) < 2 {
 		return nil, nil
 	}
 
-	reader := payoutReader{Loaded: loaded}
-	if reader.events, err = s.loadMoneyEvents(ctx, loaded.Case); err != nil {
-		return nil, err
-	}
-	all, err := s.readTransfers(ctx, reader)
-	due, isDue := slicex.Find(all, func(tr taskTransfer) bool {
-		return tr.Task.Unfinished() && tr.Task.Stage == t.Stage && tr.Task.Set == t.Set && tr.Task.Round == t.Round
-	})
-	if !isDue {
+	events, err := s.loadMoneyEvents(ctx, loaded.Case)
+	if err != nil {
 		return nil, err
 	}
 
-	if loaded.happened != nil { // the payer could not know of a return after the day of the payment
-		all = slices.DeleteFunc(all, func(tr taskTransfer) bool { return tr.returnedOn.After(loaded.happened.Day) })
-	}
-
-	due.entered = form
-	if returned, isRefused := reader.findRefusal(due, all); isRefused {
-		found.Doubt(money.CodeRefusedPayee, "", "此前的付款于%s被银行退回，%s",
-			procedure.WithoutWeekdays(returned.returnedOn.Long()), recipientUnchanged)
-	}
-	return found, nil
+	reader := s.newPayoutReader(ctx, loaded, events, nil, Reading{})
+	return reader.DoubtRefusedRecipient(ctx, t, form, loaded.happened)
 }
 
 // addPaymentDoubts adds to an answer that records a payment the doubts about it, and who is told of them.
@@ -191,7 +168,7 @@ func (s *Service) addPaymentDoubts(ctx context.Context, loaded Loaded, t record.
 		if err != nil {
 			return err
 		}
-		due := loaded.FindDueTime(events, len(events), t)
+		due := loaded.Ledger().FindDueTime(events, len(events), t)
 		a.Input.Warnings = append(a.Input.Warnings, loaded.FindOutdated(events, t, loaded.happened.Day, due)...)
 	}
 

@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases/damage"
+	"gongzhi/internal/cases/payouts"
 	"gongzhi/internal/payments"
 	"gongzhi/internal/payments/money"
 	"gongzhi/internal/procedure"
@@ -32,7 +33,7 @@ func (s *Service) ListPaymentsOf(ctx context.Context, list []record.Case, f paym
 	}
 
 	var rows []payments.Row
-	reader := s.newFormReader(list, recordsPayments)
+	reader := s.newFormReader(list, payouts.RecordsPayments)
 	for part := range slices.Chunk(list, formBatchSize) {
 		found, err := withoutUnreadable(ctx, part, func(list []record.Case) ([]payments.Row, error) {
 			return reader.readPayments(ctx, list, f)
@@ -52,38 +53,45 @@ func (r *formReader) readPayments(ctx context.Context, list []record.Case, f pay
 		return nil, err
 	}
 
-	var all []payout
+	var all []payouts.Payout
 	for _, loaded := range batch.cases {
 		number := loaded.Case.Number
-		of := payoutReader{Loaded: loaded, events: batch.paidEvents[number], filter: f}
-		if len(of.events) == 0 {
+		events := batch.paidEvents[number]
+		if len(events) == 0 {
 			continue
 		}
 
+		var hidden []string
+		var noted Reading
 		if batch.restricted[number] {
-			if of.Loaded, err = r.addReadersRights(ctx, batch, loaded); err != nil {
+			if loaded, err = r.addReadersRights(ctx, batch, loaded); err != nil {
 				return nil, err
 			}
-			if of.hidden, err = of.HiddenFields(); err != nil {
+			if hidden, err = loaded.HiddenFields(); err != nil {
 				return nil, err
 			}
-			of.noted = newReading(ctx, loaded.Case, batch.private[number])
+			noted = newReading(ctx, loaded.Case, batch.private[number])
 		} else {
-			of.Who = access.From(ctx)
+			loaded.Who = access.From(ctx)
 		}
 
-		found, err := r.service.readPayouts(ctx, of)
+		reader := r.service.newPayoutReader(ctx, loaded, events, hidden, noted)
+		reader.Filter = f
+		found, err := reader.ReadRows(ctx)
 		if err != nil {
 			return nil, err
 		}
-		all = append(all, slicex.Filter(found, payout.hasSum)...)
+		all = append(all, slicex.Filter(found, payouts.Payout.HasSum)...)
 	}
 	return r.service.withVouchers(ctx, all)
 }
 
-// readPaidEvents returns what listTransfers needs of those cases that have a paying task, by case number.
+// readPaidEvents returns what payouts.Ledger needs of those cases that have a paying task, by case number.
 func (r *formReader) readPaidEvents(ctx context.Context, list []Loaded) (map[string][]procedure.Event, error) {
-	paying := slicex.Filter(list, func(l Loaded) bool { return r.wantsPayments(l.Proc) && len(l.payingTasks()) > 0 })
+	paying := slicex.Filter(
+		list,
+		func(l Loaded) bool { return r.wantsPayments(l.Proc) && len(l.Ledger().PayingTasks()) > 0 },
+	)
 	if len(paying) == 0 {
 		return nil, nil
 	}

@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases/damage"
+	"gongzhi/internal/cases/payouts"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
@@ -28,7 +29,7 @@ type ShownForm struct {
 	Values     json.RawMessage
 	Hidden     []string // the fields of which the user may read nothing
 	Replies    []Reply  // the answers to the resident, oldest first
-	Paid       PaidTotal
+	Paid       payouts.PaidTotal
 	// IsUnreadable is set if the case cannot be read. Only Number is then set.
 	IsUnreadable bool
 }
@@ -38,7 +39,7 @@ func (s *Service) EachShownForm(ctx context.Context, list []record.Case, use fun
 	if len(list) == 0 {
 		return nil
 	}
-	reader := s.newFormReader(list, HasPayments)
+	reader := s.newFormReader(list, payouts.HasPayments)
 
 	for part := range slices.Chunk(list, formBatchSize) {
 		forms, err := withoutUnreadable(ctx, part, func(list []record.Case) (map[string]ShownForm, error) {
@@ -292,7 +293,7 @@ func (batch formBatch) show(loaded Loaded) (ShownForm, error) {
 	shown := ShownForm{Number: loaded.Case.Number, Schema: loaded.Proc.Schema, UI: loaded.Proc.UI, Values: form}
 	paidEvents := batch.paidEvents[loaded.Case.Number]
 	if !batch.restricted[loaded.Case.Number] {
-		shown.Paid = loaded.addUpPaid(paidEvents, nil)
+		shown.Paid = loaded.Ledger().AddUpPaid(paidEvents, nil)
 		return shown, nil
 	}
 
@@ -303,7 +304,7 @@ func (batch formBatch) show(loaded Loaded) (ShownForm, error) {
 
 	hidden = loaded.withoutShared(hidden, form)
 	shown.Hidden = loaded.whollyHidden(hidden)
-	shown.Paid = loaded.addUpPaid(paidEvents, hidden)
+	shown.Paid = loaded.Ledger().AddUpPaid(paidEvents, hidden)
 	shown.Values = withoutNames(form, loaded.Withheld.Names)
 	if len(hidden) > 0 {
 		shown.Values, err = loaded.withOwnRows(shown.Values, hidden)

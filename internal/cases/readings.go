@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/cases/formtable"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 )
@@ -71,7 +72,7 @@ func (r Reading) noteFields(fields ...string) {
 }
 
 func (r Reading) noteValue(field string, value json.RawMessage) {
-	if hasValue(value) {
+	if formtable.HasValue(value) {
 		r.noteFields(field)
 	}
 }
@@ -83,7 +84,7 @@ func (r Reading) NoteForm(form json.RawMessage) bool {
 	}
 
 	for field, value := range DecodeFields(form) {
-		if r.isPrivate(field) && hasValue(value) {
+		if r.isPrivate(field) && formtable.HasValue(value) {
 			r.note()
 			return true
 		}
@@ -126,8 +127,4 @@ func (r Reading) noteTaken(prefill procedure.Prefill, child json.RawMessage) {
 	for field, ours := range prefill.Take {
 		r.noteValue(ours, values[field])
 	}
-}
-
-func hasValue(value json.RawMessage) bool {
-	return !slices.Contains([]string{"", "null", `""`, "[]", "{}"}, string(value))
 }

@@ -7,6 +7,7 @@ import (
 	"gongzhi/internal/cases/awaited"
 	"gongzhi/internal/cases/damage"
 	"gongzhi/internal/cases/invoices"
+	"gongzhi/internal/cases/payouts"
 	"gongzhi/internal/payments/money"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
@@ -141,17 +142,17 @@ func (s *Service) findBatchSum(ctx context.Context, loaded Loaded, t record.Task
 
 	var payee string
 	if hasPayment {
-		amounts, payees := listPaidFields(p, paying)
-		payee = form.namePayee(payees)
-		if sum := form.readPayment(p, amounts, payee); sum != nil {
+		amounts, payees := payouts.ListPaidFields(p, paying)
+		payee = form.NamePayee(payees)
+		if sum := form.ReadPayment(p, amounts, payee); sum != nil {
 			return sum, nil
 		}
 	}
 
-	amounts := slicex.FilterMap(form.fields, func(f flow.Field) (string, bool) {
+	amounts := slicex.FilterMap(form.Fields, func(f flow.Field) (string, bool) {
 		return f.Name, f.Type == procedure.FieldMoney
 	})
-	return form.readPayment(p, amounts, payee), nil
+	return form.ReadPayment(p, amounts, payee), nil
 }
 
 // explainSingly returns why the user must open a task to answer it, or "" if he need not. The list of payments leaves

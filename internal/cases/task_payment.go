@@ -2,11 +2,11 @@ package cases
 
 import (
 	"context"
-	"encoding/json"
 	"slices"
 	"strings"
 
 	"gongzhi/internal/cases/awaited"
+	"gongzhi/internal/cases/payouts"
 	"gongzhi/internal/payments/money"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
@@ -39,8 +39,9 @@ func (s *Service) findTaskPayment(ctx context.Context, p procedure.Procedure, t 
 		return nil, err
 	}
 
-	amounts, payees := listPaidFields(p, stage)
-	return payoutForm{ReadableForm: form}.readPayment(p, amounts, readPayeeName(payees, form)), nil
+	amounts, payees := payouts.ListPaidFields(p, stage)
+	paying := payouts.Form{Values: form.values, Hidden: form.Hidden, Note: form.reading.noteFields}
+	return paying.ReadPayment(p, amounts, paying.ReadPayeeName(payees)), nil
 }
 
 // findDuePayout returns the sum and the payee that the list of payments has for a paying stage of a designed
@@ -58,48 +59,14 @@ func (s *Service) findDuePayout(
 	}
 
 	sum := payment.SumToPay()
-	if sum.Fen == 0 || slices.ContainsFunc(sum.Fields, form.hides) {
+	if sum.Fen == 0 || slices.ContainsFunc(sum.Fields, form.Hides) {
 		return nil, nil
 	}
-	form.reading.noteFields(sum.Fields...)
+	form.Note(sum.Fields...)
 	titles := slicex.Map(sum.Fields, func(field string) string { return money.TitleOf(loaded.Proc, field) })
 	return &awaited.Payment{
 		Fen:   sum.Fen,
 		Label: strings.Join(titles, "、"),
-		Payee: form.namePayee(loaded.recipientFields(stage).Payees),
+		Payee: form.NamePayee(loaded.Ledger().RecipientFields(stage).Payees),
 	}, nil
-}
-
-// listPaidFields returns the fields that may hold the sum and the payee of a paying stage.
-func listPaidFields(p procedure.Procedure, stage procedure.Stage) (amounts, payees []string) {
-	if pays := stage.Pays; pays != nil {
-		return []string{pays.Limit, pays.Amount}, pays.Payees
-	}
-	return p.Amounts, money.GuessRecipients(p).Payees
-}
-
-// readPayment returns the last of the amounts that is filled in, with the payee, or nil.
-func (f payoutForm) readPayment(p procedure.Procedure, amounts []string, payee string) *awaited.Payment {
-	for _, field := range slices.Backward(amounts) {
-		if f.hides(field) { // an earlier amount would mislead
-			break
-		}
-		var fen int64
-		if json.Unmarshal(f.Show(field), &fen) == nil && fen > 0 {
-			label := money.TitleOf(p, field)
-			return &awaited.Payment{Fen: fen, Label: label, Payee: payee}
-		}
-	}
-	return nil
-}
-
-// readPayeeName returns the value of the first of the fields that is filled in, or "".
-func readPayeeName(fields []string, form ReadableForm) string {
-	for _, field := range fields {
-		var name string
-		if json.Unmarshal(form.Show(field), &name) == nil && name != "" {
-			return name
-		}
-	}
-	return ""
 }

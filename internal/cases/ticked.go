@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"gongzhi/internal/cases/damage"
+	"gongzhi/internal/cases/payouts"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/flow"
 	"gongzhi/internal/record"
@@ -23,7 +24,7 @@ type LeftOut struct {
 }
 
 // OfferedLists reports whether the cases of a procedure can be put on a poster, and on a list of payments.
-func (s *Service) OfferedLists(ctx context.Context, p procedure.Procedure) (notices, payouts bool, _ error) {
+func (s *Service) OfferedLists(ctx context.Context, p procedure.Procedure) (notices, pays bool, _ error) {
 	if p.Definition == "" {
 		return false, false, nil
 	}
@@ -33,7 +34,7 @@ func (s *Service) OfferedLists(ctx context.Context, p procedure.Procedure) (noti
 	}
 
 	notices = slices.ContainsFunc(published.Definition.Lines(), func(l *flow.Line) bool { return l.Show != nil })
-	return notices, HasPayments(p), nil
+	return notices, payouts.HasPayments(p), nil
 }
 
 // VisitTicked calls visit once for each case of a designed procedure that the session sees. visit returns the reasons

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"gongzhi/internal/cases/payouts"
 	"gongzhi/internal/payments"
 	"gongzhi/internal/payments/money"
 	"gongzhi/internal/procedure"
@@ -18,7 +19,7 @@ import (
 // ListPayouts returns all payments of some cases. It leaves out a due payment that is not ready to be made, or about
 // which the payer is warned.
 func (s *Service) ListPayouts(ctx context.Context, numbers []string) ([]payments.Row, []LeftOut, error) {
-	var listed []payout
+	var listed []payouts.Payout
 	left, err := s.VisitTicked(ctx, numbers, func(loaded Loaded) (reasons []string, _ error) {
 		all, err := s.readPayoutsOfCase(ctx, loaded)
 		if err != nil || len(all) == 0 {
@@ -31,7 +32,7 @@ func (s *Service) ListPayouts(ctx context.Context, numbers []string) ([]payments
 			case err != nil:
 				return nil, err
 			case whyNot != "":
-				reasons = append(reasons, strings.TrimPrefix(p.task.Subject+"："+whyNot, "："))
+				reasons = append(reasons, strings.TrimPrefix(p.Task.Subject+"："+whyNot, "："))
 			default:
 				listed = append(listed, p)
 			}
@@ -48,39 +49,40 @@ func (s *Service) ListPayouts(ctx context.Context, numbers []string) ([]payments
 
 // readPayoutsOfCase returns the rows of a case with the remarks on the whole case. A payment of zero that has been
 // recorded has no row.
-func (s *Service) readPayoutsOfCase(ctx context.Context, loaded Loaded) (_ []payout, err error) {
-	reader := payoutReader{Loaded: loaded, noted: loaded.Reading(ctx)}
-	if reader.events, err = s.loadMoneyEvents(ctx, loaded.Case); err != nil {
+func (s *Service) readPayoutsOfCase(ctx context.Context, loaded Loaded) ([]payouts.Payout, error) {
+	events, err := s.loadMoneyEvents(ctx, loaded.Case)
+	if err != nil {
 		return nil, err
 	}
-	if reader.hidden, err = loaded.HiddenFields(); err != nil {
+	hidden, err := loaded.HiddenFields()
+	if err != nil {
 		return nil, err
 	}
-	all, err := s.readPayouts(ctx, reader)
+	all, err := s.newPayoutReader(ctx, loaded, events, hidden, loaded.Reading(ctx)).ReadRows(ctx)
 	if err != nil {
 		return nil, err
 	}
 
 	warned, err := s.Lists.WarnedPaymentsOf(ctx, []string{loaded.Case.Number})
-	return slicex.FilterMap(all, func(p payout) (payout, bool) {
-		if ended := loaded.DescribeEarlyEnd(); ended != "" && p.stopped == "" {
+	return slicex.FilterMap(all, func(p payouts.Payout) (payouts.Payout, bool) {
+		if ended := loaded.DescribeEarlyEnd(); ended != "" && p.Stopped == "" {
 			p.Notes = append(p.Notes, ended)
 		}
 		for _, payment := range warned[loaded.Case.Number] {
 			isOfOtherTask := slices.ContainsFunc(loaded.Tasks, func(t record.Task) bool {
-				return t.ID == payment.Source && t.ID != p.task.ID
+				return t.ID == payment.Source && t.ID != p.Task.ID
 			})
-			if !isOfOtherTask && (p.State == payments.Paid || p.task.ReturnedAt != nil) {
+			if !isOfOtherTask && (p.State == payments.Paid || p.Task.ReturnedAt != nil) {
 				p.Notes = record.AppendOnce(p.Notes, "已付款项有疑点："+payment.Reason)
 			}
 		}
-		return p, p.hasSum() || p.State == payments.Due
+		return p, p.HasSum() || p.State == payments.Due
 	}), err
 }
 
 func (loaded Loaded) explainNoPayment() string {
 	switch {
-	case !HasPayments(loaded.Proc):
+	case !payouts.HasPayments(loaded.Proc):
 		return "该事项没有付款环节"
 	case loaded.Case.State.Open():
 		return "尚未到付款环节"
@@ -89,18 +91,18 @@ func (loaded Loaded) explainNoPayment() string {
 }
 
 // explainUnpayable returns why a due payment must not be made from a list, or "".
-func (s *Service) explainUnpayable(ctx context.Context, loaded Loaded, p payout) (string, error) {
+func (s *Service) explainUnpayable(ctx context.Context, loaded Loaded, p payouts.Payout) (string, error) {
 	if p.State != payments.Due {
 		return "", nil
 	}
-	if p.revoked != "" {
-		return p.revoked + "；确未付款的，请单独付款后在办件页登记", nil
+	if p.Revoked != "" {
+		return p.Revoked + "；确未付款的，请单独付款后在办件页登记", nil
 	}
-	if p.stopped != "" {
-		return p.stopped + "。退回的款项仍应发放的，请单独付款后在办件页「登记重新付款」；不应发放的，请登记「不再发放」", nil
+	if p.Stopped != "" {
+		return p.Stopped + "。退回的款项仍应发放的，请单独付款后在办件页「登记重新付款」；不应发放的，请登记「不再发放」", nil
 	}
 
-	t := p.task
+	t := p.Task
 	var payer procedure.Actor // nobody, if the user only reads the task
 	if loaded.HoldsTask(t) {
 		payer = loaded.ActorForTask(t)
@@ -110,21 +112,21 @@ func (s *Service) explainUnpayable(ctx context.Context, loaded Loaded, p payout)
 	if err != nil {
 		return "", err
 	}
-	payment.Hidden = loaded.withFieldsOfTables(p.hidden)
+	payment.Hidden = loaded.Ledger().WithFieldsOfTables(p.Hidden)
 
 	var singly string
-	if p.unchanged == "" || loaded.Case.Correction != nil { // the task's warning of a refusal says less than the row
+	if p.Unchanged == "" || loaded.Case.Correction != nil { // the task's warning of a refusal says less than the row
 		singly, err = s.explainSingly(ctx, loaded, t)
 	}
 	whyNot := findPayoutObstacle(loaded.Case, t, payment, singly)
 	switch {
 	case whyNot != "":
-	case !p.hasSum():
+	case !p.HasSum():
 		whyNot = "没有应发金额，或金额尚未填写"
-	case p.Account == emptyPayoutCell:
+	case p.Account == payouts.EmptyCell:
 		whyNot = "未填写收款账号。请" + loaded.explainAccountEntry(t) + "；以现金等方式发放的，请单独办理"
-	case p.unchanged != "":
-		whyNot = p.unchanged + "。请" + loaded.explainAccountEntry(t) + "正确的收款信息；核实无误的，请单独付款后在办件页登记"
+	case p.Unchanged != "":
+		whyNot = p.Unchanged + "。请" + loaded.explainAccountEntry(t) + "正确的收款信息；核实无误的，请单独付款后在办件页登记"
 	}
 	return whyNot, err
 }
@@ -132,7 +134,7 @@ func (s *Service) explainUnpayable(ctx context.Context, loaded Loaded, p payout)
 // explainAccountEntry says in Chinese where the account of a paying task is entered.
 func (loaded Loaded) explainAccountEntry(t record.Task) string {
 	paying, _ := loaded.Proc.Stage(t.Stage)
-	accounts := loaded.recipientFields(paying).Accounts
+	accounts := loaded.Ledger().RecipientFields(paying).Accounts
 	sources := slices.Clone(accounts)
 	for _, stage := range loaded.Proc.Stages {
 		sources = append(sources, slicex.Map(accounts, func(field string) string { return stage.Adopts[field] })...)
@@ -158,7 +160,7 @@ func (loaded Loaded) explainAccountEntry(t record.Task) string {
 func findPayoutObstacle(c record.Case, t record.Task, payment money.Payment, singly string) string {
 	found := payment.Doubts()
 	if t.ReturnedAt != nil {
-		found = doubtsOfRepeat(payment)
+		found = payouts.DoubtsOfRepeat(payment)
 	}
 
 	doubts := slicex.Map(found, func(f procedure.Finding) string { return f.Message })

@@ -11,6 +11,7 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/cases/damage"
 	"gongzhi/internal/cases/formtable"
+	"gongzhi/internal/cases/payouts"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/spreadsheet"
@@ -38,8 +39,8 @@ func (s *Service) addFieldColumns(
 	}
 
 	var replies [][]cases.Reply
-	var paid []cases.PaidTotal
-	hasReplies, hasPayments := cases.HasReplies(kind), cases.HasPayments(kind)
+	var paid []payouts.PaidTotal
+	hasReplies, hasPayments := cases.HasReplies(kind), payouts.HasPayments(kind)
 	err = s.Cases.EachShownForm(ctx, list, func(form cases.ShownForm) error {
 		if form.IsUnreadable {
 			form.Schema, form.UI = kind.Schema, kind.UI
@@ -101,7 +102,7 @@ func addReplyColumns(sheet *spreadsheet.Sheet, replies [][]cases.Reply) {
 }
 
 // addPaidColumns appends to a sheet when each row's case has last paid, and how much it has paid in all.
-func addPaidColumns(sheet *spreadsheet.Sheet, paid []cases.PaidTotal) {
+func addPaidColumns(sheet *spreadsheet.Sheet, paid []payouts.PaidTotal) {
 	sheet.Heads = append(sheet.Heads, paidDayHead, "已付金额（元）")
 	sheet.Texts = append(sheet.Texts, 14, 16)
 

@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/internal/cases"
 	"gongzhi/internal/cases/corrections"
+	"gongzhi/internal/cases/payouts"
 	"gongzhi/internal/payments"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
@@ -22,7 +23,7 @@ func (s caseSource) List(ctx context.Context, f payments.Filter) ([]payments.Row
 	return s.cases.ListPayments(ctx, f)
 }
 
-func (caseSource) Owns(id string) bool { return strings.HasPrefix(id, cases.PaymentIDPrefix) }
+func (caseSource) Owns(id string) bool { return strings.HasPrefix(id, payouts.IDPrefix) }
 
 func (s caseSource) Return(ctx context.Context, id string, r payments.Return) error {
 	result, err := s.corrections.ReturnPayment(ctx, rest.CallOf(ctx), id, r)

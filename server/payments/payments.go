@@ -40,7 +40,7 @@ func New(d Deps) *Service {
 func (s *Service) Module() module.Module {
 	return module.Module{
 		Name:   "payments",
-		Duties: []awaited.DutySource{s.Cases.RepeatSource()},
+		Duties: []awaited.DutySource{s.Cases.Repeats().Source()},
 		Schemas: rest.Schemas{Names: map[reflect.Type]string{
 			reflect.TypeFor[payments.Row]():    "PaymentRow",
 			reflect.TypeFor[payments.Total]():  "PaymentTotal",

@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/payouts"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 )
@@ -23,8 +24,8 @@ type CorrectableDay struct {
 
 // correctableDay returns the earlier day of an answered task, or nil if it has none. A payment always has a day.
 func (p casePast) correctableDay(t record.Task) *CorrectableDay {
-	if p.HasPaid(t) {
-		return &CorrectableDay{Is: cases.AnswerDay(t), Earliest: p.FirstDayOfStep(t), Latest: p.lastDayOfPayment(t)}
+	if p.Ledger().HasPaid(t) {
+		return &CorrectableDay{Is: payouts.AnswerDay(t), Earliest: p.FirstDayOfStep(t), Latest: p.lastDayOfPayment(t)}
 	}
 	if t.HappenedOn.IsZero() && !p.MayHaveMissedDay(t) {
 		return nil
@@ -35,7 +36,7 @@ func (p casePast) correctableDay(t record.Task) *CorrectableDay {
 		typed = proposal.At
 	}
 	day := CorrectableDay{
-		Is:       cases.AnswerDay(t),
+		Is:       payouts.AnswerDay(t),
 		Earliest: p.FirstDayOfStep(t),
 		Latest:   calendar.DateOf(typed),
 	}
@@ -81,7 +82,7 @@ func (p casePast) correctDay(t record.Task, typed string) (*procedure.CorrectedD
 		return nil, cases.ErrHappened("day", "「实际办理日期」格式有误，格式如 2026-10-26。")
 	case day.Before(bounds.Earliest):
 		return nil, cases.ErrTooEarly(t, bounds.Earliest)
-	case day.After(bounds.Latest) && p.HasPaid(t):
+	case day.After(bounds.Latest) && p.Ledger().HasPaid(t):
 		return nil, cases.ErrHappened("day", "「实际办理日期」不能晚于"+bounds.Latest.Long()+"。银行退票的，请在「付款」中登记。")
 	case day.After(bounds.Latest):
 		return nil, cases.ErrHappened("day",
@@ -93,11 +94,12 @@ func (p casePast) correctDay(t record.Task, typed string) (*procedure.CorrectedD
 		due = t.FirstDue()
 	}
 	isLate := due != nil && !procedure.Happened{Day: day}.Time().Before(*due) && !t.ClosedAt.Before(*due)
-	if p.HasPaid(t) && day.After(calendar.DateOf(*t.ClosedAt)) { // the payer is not late because a bank has refused
+	if p.Ledger().HasPaid(t) &&
+		day.After(calendar.DateOf(*t.ClosedAt)) { // the payer is not late because a bank has refused
 		isLate = t.Late
 	}
 	was := t.HappenedOn
-	if p.HasPaid(t) {
+	if p.Ledger().HasPaid(t) {
 		was = bounds.Is
 	}
 	meetsStage := t.Missed != nil && t.Overdue != nil && t.Overdue.Counts && !day.End().After(t.Overdue.Due)
@@ -183,7 +185,7 @@ func (p casePast) backdatesNotice(s slip) bool {
 	}
 	stage, _ := p.Proc.Stage(t.Stage)
 	option, _ := stage.Option(t.Answer)
-	return option.OffPlatform && s.day.Is.Before(cases.AnswerDay(t))
+	return option.OffPlatform && s.day.Is.Before(payouts.AnswerDay(t))
 }
 
 // lastDayOfPayment returns the last day to which a payment can be corrected: that of its entry, or a later one that an
@@ -204,9 +206,9 @@ func (p casePast) lastDayOfPayment(t record.Task) calendar.Date {
 // doubtRedatedPayments adds the doubts about each payment whose corrected day precedes a change of its values.
 func (a *assessment) doubtRedatedPayments() {
 	for _, s := range a.slips {
-		if t := s.entry.Task; s.day != nil && a.HasPaid(t) {
+		if t := s.entry.Task; s.day != nil && a.Ledger().HasPaid(t) {
 			answered := int(s.entry.Seq - 1)
-			found := a.FindOutdated(a.Stored[:answered], t, s.day.Is, a.FindDueTime(a.Stored, answered, t))
+			found := a.FindOutdated(a.Stored[:answered], t, s.day.Is, a.Ledger().FindDueTime(a.Stored, answered, t))
 			a.warnings = record.AppendOnce(a.warnings, found...)
 		}
 	}

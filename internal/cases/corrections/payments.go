@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/payouts"
 	"gongzhi/internal/payments"
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/procedure"
@@ -27,7 +28,13 @@ func (s *Service) ReturnPayment(
 func (s *Service) RepeatPayment(
 	ctx context.Context, call idempotency.Call, id string, in payments.Repeat,
 ) (*cases.ActionResult, error) {
-	return s.sendTransfer(ctx, call, id, procedure.Transfer{Day: in.Day}, cases.Input{Opinion: in.Voucher, Files: in.Files})
+	return s.sendTransfer(
+		ctx,
+		call,
+		id,
+		procedure.Transfer{Day: in.Day},
+		cases.Input{Opinion: in.Voucher, Files: in.Files},
+	)
 }
 
 // WaivePayment proposes that the row with an id, which is due since a return, is not paid, or that its second transfer
@@ -55,7 +62,7 @@ var errPaymentChanged = procedure.Conflictf("payment.changed", "该笔款项的�
 func (s *Service) prepareTransfer(
 	ctx context.Context, id string, moved procedure.Transfer, entered cases.Input,
 ) (a cases.Prepared, _ error) {
-	number, _, _ := strings.Cut(strings.TrimPrefix(id, cases.PaymentIDPrefix), ".")
+	number, _, _ := strings.Cut(strings.TrimPrefix(id, payouts.IDPrefix), ".")
 	loaded, err := s.core.LoadForReading(ctx, number)
 	if err != nil {
 		return a, err
@@ -66,7 +73,7 @@ func (s *Service) prepareTransfer(
 	}
 
 	a = cases.Prepared{Case: loaded.Case, Input: entered}
-	task, _ := strings.CutPrefix(id[:max(strings.LastIndex(id, "."), 0)], cases.PaymentIDPrefix)
+	task, _ := strings.CutPrefix(id[:max(strings.LastIndex(id, "."), 0)], payouts.IDPrefix)
 	last := past.LastTransfer(task)
 	if last.ID() != id {
 		return a, errPaymentChanged
@@ -87,7 +94,7 @@ func (s *Service) prepareTransfer(
 		return a, no
 	}
 
-	needs := cases.Needs{Opinion: true, Attachment: moved.IsRepeat() && loaded.NeedsVoucherFile(last.Task)}
+	needs := cases.Needs{Opinion: true, Attachment: moved.IsRepeat() && loaded.Ledger().NeedsVoucherFile(last.Task)}
 	if !moved.IsRepeat() {
 		a.Command.Amended = nil // it waits for its confirmation
 	} else if err := s.core.GuardRepeat(ctx, past.CasePast, last, moved.Day, &a); err != nil {
@@ -100,9 +107,9 @@ func (s *Service) prepareTransfer(
 // assessTransfer returns the correction with which by records a movement of a task's last transfer, or why it makes no
 // sense.
 func (s *Service) assessTransfer(
-	ctx context.Context, past casePast, last cases.Transfer, moved procedure.Transfer, by procedure.Actor,
+	ctx context.Context, past casePast, last payouts.Transfer, moved procedure.Transfer, by procedure.Actor,
 ) (_ impact, err error) {
-	if last.State != cases.StateBefore(moved) || (moved.Waiver == procedure.NotRepeated && last.Nth == 1) {
+	if last.State != payouts.StateBefore(moved) || (moved.Waiver == procedure.NotRepeated && last.Nth == 1) {
 		return impact{}, errPaymentChanged
 	}
 	if earliest := cmp.Or(last.Day, last.DueOn); moved.Day.Before(earliest) || moved.Day.After(past.Progress.Today) {
@@ -137,7 +144,7 @@ func describeTransfer(c procedure.CorrectedFields) []procedure.ChangedValue {
 	if c.Transfer == nil {
 		return nil
 	}
-	was := cases.StateBefore(*c.Transfer)
+	was := payouts.StateBefore(*c.Transfer)
 	return []procedure.ChangedValue{
 		{Field: c.Transfer.Task, Title: c.Titles[0], Was: was.Title(), Now: c.Transfer.Describe()},
 	}

@@ -13,6 +13,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/payouts"
 	"gongzhi/internal/clock"
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/procedure"
@@ -52,11 +53,22 @@ type Core interface {
 	FilterEventAttachments(
 		ctx context.Context, loaded cases.Loaded, events []procedure.Event, hidden []string,
 	) ([]record.Attachment, error)
-	FilterFiling(ctx context.Context, loaded cases.Loaded, v cases.FilingView, hidden []string) (cases.FilingView, error)
+	FilterFiling(
+		ctx context.Context,
+		loaded cases.Loaded,
+		v cases.FilingView,
+		hidden []string,
+	) (cases.FilingView, error)
 	FindConfirmerAbove(
 		ctx context.Context, loaded cases.Loaded, by procedure.Actor, post procedure.Holder, stage string,
 	) (procedure.Holder, error)
-	GuardRepeat(ctx context.Context, past cases.CasePast, due cases.Transfer, day calendar.Date, a *cases.Prepared) error
+	GuardRepeat(
+		ctx context.Context,
+		past cases.CasePast,
+		due payouts.Transfer,
+		day calendar.Date,
+		a *cases.Prepared,
+	) error
 	LoadFilingView(ctx context.Context, loaded cases.Loaded) (cases.FilingView, error)
 	LoadForReading(ctx context.Context, number string) (cases.Loaded, error)
 	LoadPast(ctx context.Context, loaded cases.Loaded) (p cases.CasePast, err error)

@@ -126,3 +126,8 @@ func (t *Table) Row(i int) []any {
 	}
 	return cells
 }
+
+// HasValue reports whether the value of a field is filled in.
+func HasValue(value json.RawMessage) bool {
+	return !slices.Contains([]string{"", "null", `""`, "[]", "{}"}, string(value))
+}

@@ -1,15 +1,13 @@
-package cases
+package payouts
 
 import (
-	"cmp"
-	"context"
 	"encoding/json"
-	"fmt"
 	"maps"
 	"regexp"
 	"slices"
 	"strings"
 
+	"gongzhi/internal/cases/awaited"
 	"gongzhi/internal/cases/formtable"
 	"gongzhi/internal/payments"
 	"gongzhi/internal/payments/money"
@@ -23,82 +21,50 @@ import (
 
 // The cells that stand for a missing value.
 const (
-	hiddenPayoutCell = formtable.HiddenCell
-	emptyPayoutCell  = "（未填写）"
-	absentPayoutCell = "（表单无此项）"
+	hiddenCell = formtable.HiddenCell
+	EmptyCell  = "（未填写）"
+	absentCell = "（表单无此项）"
 )
 
-// payoutForm is a form of a case, with the values of one task's unit and period.
-type payoutForm struct {
-	ReadableForm
-	fields []flow.Field // nil for a built-in procedure
-	format int          // of the definition
+// Form is a form of a case, with the values of one task's unit and period.
+type Form struct {
+	Values map[string]json.RawMessage
+	Hidden []string // the fields that the user may not read
+	// Note is called with the fields whose values are shown.
+	Note   func(fields ...string)
+	Fields []flow.Field // nil for a built-in procedure
+	Format int          // of the definition
 }
 
-// loadPayoutForm returns today's form for a task.
-func (s *Service) loadPayoutForm(ctx context.Context, loaded Loaded, t record.Task) (f payoutForm, _ error) {
-	form, err := s.Reader.CaseForm(ctx, t.Case)
-	if err != nil {
-		return f, err
+// show returns the value of a field for the user to see, or nil.
+func (f Form) show(field string) json.RawMessage {
+	if formtable.HasValue(f.Values[field]) {
+		f.Note(field)
 	}
-	hidden, err := loaded.HiddenFields()
-	if err != nil {
-		return f, err
-	}
-
-	f, err = s.newPayoutForm(ctx, loaded, t, form, hidden)
-	f.reading = loaded.Reading(ctx)
-	return f, err
-}
-
-// newPayoutForm returns a form for a task, without the hidden fields. It notes no reading.
-func (s *Service) newPayoutForm(
-	ctx context.Context, loaded Loaded, t record.Task, form json.RawMessage, hidden []string,
-) (f payoutForm, _ error) {
-	if loaded.Proc.Definition != "" {
-		published, err := s.Definitions.Published(ctx, loaded.Proc.Kind, loaded.Proc.Version)
-		if published == nil {
-			return f, cmp.Or[error](err, ErrNoProcedure)
-		}
-		f.fields, f.format = published.Definition.Form, published.Definition.Format
-	}
-
-	hidden = loaded.withoutShared(hidden, form)
-	form, err := loaded.withOwnRows(form, hidden)
-	if err != nil {
-		return f, err
-	}
-	if err := json.Unmarshal(form, &f.values); err != nil {
-		return f, fmt.Errorf("the application of %s: %w", t.Case, err)
-	}
-	maps.Copy(f.values, loaded.Proc.OwnValues(t.Stage, t.Set, form))
-
-	f.Hidden = loaded.withFieldsOfTables(hidden)
-	f.Hidden = slices.DeleteFunc(f.Hidden, func(field string) bool { return f.values[field] != nil })
-	return f, nil
+	return f.Values[field]
 }
 
 // withValuesOf returns f with the values that another version of the form has for a task. What f hides stays hidden.
-func (f payoutForm) withValuesOf(p procedure.Procedure, t record.Task, form json.RawMessage) payoutForm {
-	f.values = map[string]json.RawMessage{}
-	_ = json.Unmarshal(form, &f.values) // it is a stored form
-	maps.Copy(f.values, p.OwnValues(t.Stage, t.Set, form))
-	maps.DeleteFunc(f.values, func(field string, _ json.RawMessage) bool { return f.hides(field) })
+func (f Form) withValuesOf(p procedure.Procedure, t record.Task, form json.RawMessage) Form {
+	f.Values = map[string]json.RawMessage{}
+	_ = json.Unmarshal(form, &f.Values) // it is a stored form
+	maps.Copy(f.Values, p.OwnValues(t.Stage, t.Set, form))
+	maps.DeleteFunc(f.Values, func(field string, _ json.RawMessage) bool { return f.Hides(field) })
 	return f
 }
 
-// recipientFields returns the fields that say whom a paying stage pays.
-func (loaded Loaded) recipientFields(stage procedure.Stage) procedure.Payout {
+// RecipientFields returns the fields that say whom a paying stage pays.
+func (l Ledger) RecipientFields(stage procedure.Stage) procedure.Payout {
 	if stage.Pays != nil {
 		return *stage.Pays
 	}
-	return money.GuessRecipients(loaded.Proc)
+	return money.GuessRecipients(l.Proc)
 }
 
-// withFieldsOfTables returns a copy of hidden that also has the fields of the hidden tables.
-func (loaded Loaded) withFieldsOfTables(hidden []string) []string {
+// WithFieldsOfTables returns a copy of hidden that also has the fields of the hidden tables.
+func (l Ledger) WithFieldsOfTables(hidden []string) []string {
 	all := slices.Clone(hidden)
-	for _, table := range loaded.Proc.Tables {
+	for _, table := range l.Proc.Tables {
 		if slices.Contains(hidden, table.Name) {
 			all = append(all, table.Fields...)
 		}
@@ -106,14 +72,15 @@ func (loaded Loaded) withFieldsOfTables(hidden []string) []string {
 	return all
 }
 
-func (f payoutForm) hides(field string) bool { return slices.Contains(f.Hidden, field) }
+// Hides reports whether the user may not read a field.
+func (f Form) Hides(field string) bool { return slices.Contains(f.Hidden, field) }
 
 // describeRecipient returns a payout with the payee, the identity number, the bank and the account. Notes name the
 // source of a payee that the stage does not name, and of an identity number that may be somebody else's.
-func (f payoutForm) describeRecipient(pays procedure.Payout, c record.Case) payments.Row {
+func (f Form) describeRecipient(pays procedure.Payout, c record.Case) payments.Row {
 	payout := payments.Row{Case: c.Number}
-	if f.fields == nil {
-		payout.Payee = readPayeeName(slices.Concat([]string{pays.Entered.Payee}, pays.Payees), f.ReadableForm)
+	if f.Fields == nil {
+		payout.Payee = f.ReadPayeeName(slices.Concat([]string{pays.Entered.Payee}, pays.Payees))
 		payout.Account = f.text(flow.Field{Name: pays.Entered.Account})
 		if len(payout.Account) == 4 { // the form keeps only the last four digits
 			payout.Account = "尾号 " + payout.Account
@@ -131,12 +98,12 @@ func (f payoutForm) describeRecipient(pays procedure.Payout, c record.Case) paym
 	payout.Payee = f.describe(payees)
 	payout.Bank, payout.Account = f.describeAccount(pays)
 
-	cards := slicex.Filter(f.fields, func(field flow.Field) bool { return field.Type == procedure.FieldID })
+	cards := slicex.Filter(f.Fields, func(field flow.Field) bool { return field.Type == procedure.FieldID })
 	payout.Card = f.describe(cards)
 
 	// A cell with several numbers has their titles already.
 	sources := slicex.Filter(cards, func(card flow.Field) bool {
-		return !f.hides(card.Name) && f.text(card) == payout.Card
+		return !f.Hides(card.Name) && f.text(card) == payout.Card
 	})
 	isOfPayee := func(card flow.Field) bool { return f.isCardOf(card, payees) }
 	if len(sources) > 0 && !slices.ContainsFunc(sources, isOfPayee) {
@@ -146,7 +113,7 @@ func (f payoutForm) describeRecipient(pays procedure.Payout, c record.Case) paym
 }
 
 // describeAccount returns the cells of the bank and of the account.
-func (f payoutForm) describeAccount(pays procedure.Payout) (bank, account string) {
+func (f Form) describeAccount(pays procedure.Payout) (bank, account string) {
 	if f.isFormer() && pays.Bank == "" {
 		return f.guessAccount(pays)
 	}
@@ -164,17 +131,17 @@ func closeUpDigits(text string) string {
 }
 
 // findPayees returns the fields that a stage names as its payee.
-func (f payoutForm) findPayees(names []string) (_ []flow.Field, isGuessed bool) {
+func (f Form) findPayees(names []string) (_ []flow.Field, isGuessed bool) {
 	if payees := f.named(names); len(payees) > 0 || !f.isFormer() {
 		return payees, false
 	}
 	return f.guessPayee()
 }
 
-// namePayee returns the payee's cell for the row of a task, or "" if the user can read no payee.
-func (f payoutForm) namePayee(names []string) string {
+// NamePayee returns the payee's cell for the row of a task, or "" if the user can read no payee.
+func (f Form) NamePayee(names []string) string {
 	payees, _ := f.findPayees(names)
-	isShown := func(field flow.Field) bool { return !f.hides(field.Name) && f.text(field) != "" }
+	isShown := func(field flow.Field) bool { return !f.Hides(field.Name) && f.text(field) != "" }
 	if !slices.ContainsFunc(payees, isShown) {
 		return ""
 	}
@@ -190,9 +157,9 @@ var personalDetail = regexp.MustCompile(`的?(姓名|(居民|公民)?(身份证�
 
 // isCardOf reports whether an identity number is plainly a payee's: both titles name the same person, or the number's
 // title names nobody and the payee is the form's only name of a person.
-func (f payoutForm) isCardOf(card flow.Field, payees []flow.Field) bool {
+func (f Form) isCardOf(card flow.Field, payees []flow.Field) bool {
 	owner := personalDetail.ReplaceAllString(card.Title, "")
-	names := slicex.Filter(f.fields, isNameField)
+	names := slicex.Filter(f.Fields, isNameField)
 
 	return slices.ContainsFunc(payees, func(payee flow.Field) bool {
 		isOnlyName := len(names) == 1 && names[0].Name == payee.Name
@@ -201,14 +168,14 @@ func (f payoutForm) isCardOf(card flow.Field, payees []flow.Field) bool {
 	})
 }
 
-func (f payoutForm) named(names []string) []flow.Field {
-	return slicex.Filter(f.fields, func(field flow.Field) bool { return slices.Contains(names, field.Name) })
+func (f Form) named(names []string) []flow.Field {
+	return slicex.Filter(f.Fields, func(field flow.Field) bool { return slices.Contains(names, field.Name) })
 }
 
 // describe returns the value of some fields for one cell. If they differ, each has a line with its title.
-func (f payoutForm) describe(fields []flow.Field) string {
+func (f Form) describe(fields []flow.Field) string {
 	if len(fields) == 0 {
-		return absentPayoutCell
+		return absentCell
 	}
 
 	var texts, lines []string
@@ -220,20 +187,54 @@ func (f payoutForm) describe(fields []flow.Field) string {
 	}
 	switch len(texts) {
 	case 0:
-		return emptyPayoutCell
+		return EmptyCell
 	case 1:
 		return texts[0]
 	}
 	return strings.Join(lines, "\n")
 }
 
-func (f payoutForm) text(field flow.Field) (text string) {
+func (f Form) text(field flow.Field) (text string) {
 	switch {
-	case f.hides(field.Name):
-		return hiddenPayoutCell
+	case f.Hides(field.Name):
+		return hiddenCell
 	case field.Type == procedure.FieldRows:
 		return "（见办件中的「" + field.Title + "」）"
 	}
-	_ = json.Unmarshal(f.Show(field.Name), &text) // a field without a value has no text
+	_ = json.Unmarshal(f.show(field.Name), &text) // a field without a value has no text
 	return text
+}
+
+// ListPaidFields returns the fields that may hold the sum and the payee of a paying stage.
+func ListPaidFields(p procedure.Procedure, stage procedure.Stage) (amounts, payees []string) {
+	if pays := stage.Pays; pays != nil {
+		return []string{pays.Limit, pays.Amount}, pays.Payees
+	}
+	return p.Amounts, money.GuessRecipients(p).Payees
+}
+
+// ReadPayment returns the last of the amounts that is filled in, with the payee, or nil.
+func (f Form) ReadPayment(p procedure.Procedure, amounts []string, payee string) *awaited.Payment {
+	for _, field := range slices.Backward(amounts) {
+		if f.Hides(field) { // an earlier amount would mislead
+			break
+		}
+		var fen int64
+		if json.Unmarshal(f.show(field), &fen) == nil && fen > 0 {
+			label := money.TitleOf(p, field)
+			return &awaited.Payment{Fen: fen, Label: label, Payee: payee}
+		}
+	}
+	return nil
+}
+
+// ReadPayeeName returns the value of the first of the fields that is filled in, or "".
+func (f Form) ReadPayeeName(fields []string) string {
+	for _, field := range fields {
+		var name string
+		if json.Unmarshal(f.show(field), &name) == nil && name != "" {
+			return name
+		}
+	}
+	return ""
 }

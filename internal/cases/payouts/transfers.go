@@ -1,4 +1,10 @@
-package cases
+// Package payouts derives the transfers of a case's paying tasks from its events, and describes them as rows. A task
+// has
+// one transfer, and another for each that the bank has returned. A correction of the form does not change what the bank
+// was told to pay.
+//
+// Begin with [Ledger.ListTransfers]. [Reader.ReadRows] describes the transfers as far as a user may read them.
+package payouts
 
 import (
 	"cmp"
@@ -15,8 +21,11 @@ import (
 	"gongzhi/internal/slicex"
 )
 
-// This file derives the transfers of a case's paying tasks from its events. A task has one transfer, and another for
-// each that the bank has returned. A correction of the form does not change what the bank was told to pay.
+// Ledger is a case with the tasks from which its payments are derived.
+type Ledger struct {
+	Proc  procedure.Procedure
+	Tasks []record.Task
+}
 
 // Transfer is a payment of a task that is due or has been made.
 type Transfer struct {
@@ -36,7 +45,7 @@ type Transfer struct {
 
 	// Of a transfer that repeats a returned one: the day of that return, and the time of its confirmation.
 	DueOn    calendar.Date
-	dueSince time.Time
+	DueSince time.Time
 	// Of a due transfer: the day of an entry of it that has been revoked. The money may have gone all the same.
 	revokedDay calendar.Date
 
@@ -45,10 +54,10 @@ type Transfer struct {
 }
 
 // HasPayments reports whether a designed procedure has a paying stage.
-func HasPayments(p procedure.Procedure) bool { return p.Definition != "" && recordsPayments(p) }
+func HasPayments(p procedure.Procedure) bool { return p.Definition != "" && RecordsPayments(p) }
 
-// recordsPayments reports whether a procedure has a stage whose answer records a transfer.
-func recordsPayments(p procedure.Procedure) bool {
+// RecordsPayments reports whether a procedure has a stage whose answer records a transfer.
+func RecordsPayments(p procedure.Procedure) bool {
 	return slices.ContainsFunc(p.Stages, func(stage procedure.Stage) bool { return isPayingStage(p, stage) })
 }
 
@@ -58,10 +67,10 @@ func isPayingStage(p procedure.Procedure, stage procedure.Stage) bool {
 }
 
 // HasPaid reports whether the answer to a task records a payment of a designed procedure.
-func (loaded Loaded) HasPaid(t record.Task) bool {
-	stage, _ := loaded.Proc.Stage(t.Stage)
+func (l Ledger) HasPaid(t record.Task) bool {
+	stage, _ := l.Proc.Stage(t.Stage)
 	option, _ := stage.Option(t.Answer)
-	return loaded.Proc.Definition != "" && t.State == record.TaskDone && t.Added == "" && option.IsPayment()
+	return l.Proc.Definition != "" && t.State == record.TaskDone && t.Added == "" && option.IsPayment()
 }
 
 // AnswerDay returns the day on which the step of an answered task took place.
@@ -69,14 +78,14 @@ func AnswerDay(t record.Task) calendar.Date {
 	return cmp.Or(t.HappenedOn, calendar.DateOf(*t.ClosedAt))
 }
 
-// payingTasks returns one task for each payment that is due or has been made, oldest first. Where several people sign
+// PayingTasks returns one task for each payment that is due or has been made, oldest first. Where several people sign
 // a payment, it is due until all have.
-func (loaded Loaded) payingTasks() (tasks []record.Task) {
-	for _, t := range loaded.Tasks {
-		stage, _ := loaded.Proc.Stage(t.Stage)
+func (l Ledger) PayingTasks() (tasks []record.Task) {
+	for _, t := range l.Tasks {
+		stage, _ := l.Proc.Stage(t.Stage)
 		option, _ := stage.Option(t.Answer)
 		isPaid := t.State == record.TaskDone && option.IsPayment()
-		if t.Added != "" || !isPayingStage(loaded.Proc, stage) || (!isPaid && !t.Unfinished()) {
+		if t.Added != "" || !isPayingStage(l.Proc, stage) || (!isPaid && !t.Unfinished()) {
 			continue
 		}
 
@@ -84,7 +93,7 @@ func (loaded Loaded) payingTasks() (tasks []record.Task) {
 			return o.Stage == t.Stage && o.Set == t.Set && o.Round == t.Round
 		})
 		switch {
-		case isPaid && loaded.hasFailedSigning(t):
+		case isPaid && l.hasFailedSigning(t):
 		case cosigned < 0:
 			tasks = append(tasks, t)
 		case t.Unfinished() && !tasks[cosigned].Unfinished():
@@ -95,10 +104,10 @@ func (loaded Loaded) payingTasks() (tasks []record.Task) {
 }
 
 // hasFailedSigning reports whether the round of a task that several must sign has ended without their consent.
-func (loaded Loaded) hasFailedSigning(t record.Task) bool {
-	stage, _ := loaded.Proc.Stage(t.Stage)
+func (l Ledger) hasFailedSigning(t record.Task) bool {
+	stage, _ := l.Proc.Stage(t.Stage)
 	var seats, signed int64
-	for _, o := range loaded.Tasks {
+	for _, o := range l.Tasks {
 		isInRound := o.Stage == t.Stage && o.Set == t.Set && o.Round == t.Round && o.Added == ""
 		if !isInRound || o.DropCause == procedure.DropSeated || o.DropCause == procedure.DropSilent {
 			continue
@@ -115,9 +124,9 @@ func (loaded Loaded) hasFailedSigning(t record.Task) bool {
 	return (stage.Sign == procedure.All || stage.Sign == procedure.InTurn) && signed < seats
 }
 
-// listTransfers returns the transfers of a paying task, oldest first. events are those of money.EventTypes, and begin
+// ListTransfers returns the transfers of a paying task, oldest first. events are those of money.EventTypes, and begin
 // with the filed form.
-func (loaded Loaded) listTransfers(events []procedure.Event, t record.Task) []Transfer {
+func (l Ledger) ListTransfers(events []procedure.Event, t record.Task) []Transfer {
 	now := len(events) - 1
 	due := Transfer{Task: t, Nth: 1, State: payments.Due, made: now, inForce: now, until: len(events)}
 	due.answered, due.decided = len(events), len(events)
@@ -134,7 +143,7 @@ func (loaded Loaded) listTransfers(events []procedure.Event, t record.Task) []Tr
 		case e.Type == procedure.TaskAnswered && answersTask(e, t.ID): // it replaces an answer that was taken back
 			due.answered = i
 			all = []Transfer{due}
-			all[0].notePaid(events[:i+1], loaded.firstDayPaid(events, t), loaded.FindDueTime(events, i, t))
+			all[0].notePaid(events[:i+1], l.firstDayPaid(events, t), l.FindDueTime(events, i, t))
 			due.decided = all[0].inForce + 1
 			all[0].decided = due.decided
 			if repaid := findFormerRepayment(events, t, i); repaid > i {
@@ -146,14 +155,14 @@ func (loaded Loaded) listTransfers(events []procedure.Event, t record.Task) []Tr
 			last.returnReport, _ = slicex.Find(events, func(o procedure.Event) bool { return o.Seq == made.Proposal })
 			next := due
 			next.Nth = len(all) + 1
-			next.DueOn, next.dueSince = later.Day, e.At
+			next.DueOn, next.DueSince = later.Day, e.At
 			all = append(all, next)
 		case later.IsRepeat():
-			last.notePaid(events[:i+1], later.Day, last.dueSince)
+			last.notePaid(events[:i+1], later.Day, last.DueSince)
 		case later.Waiver == procedure.NotRepeated:
 			again := due
 			again.Nth, again.revokedDay = last.Nth, last.Day
-			again.DueOn, again.dueSince = last.DueOn, last.dueSince
+			again.DueOn, again.DueSince = last.DueOn, last.DueSince
 			*last = again
 		case len(all) > 1:
 			all = all[:len(all)-1]
@@ -164,9 +173,9 @@ func (loaded Loaded) listTransfers(events []procedure.Event, t record.Task) []Tr
 }
 
 // firstDayPaid returns the day of the transfer that the answer to a task records: the form's, if the stage asks for it.
-func (loaded Loaded) firstDayPaid(events []procedure.Event, t record.Task) calendar.Date {
+func (l Ledger) firstDayPaid(events []procedure.Event, t record.Task) calendar.Date {
 	day := AnswerDay(t)
-	if stage, _ := loaded.Proc.Stage(t.Stage); stage.DayField != "" {
+	if stage, _ := l.Proc.Stage(t.Stage); stage.DayField != "" {
 		var values map[string]json.RawMessage
 		_ = json.Unmarshal(formAfter(events), &values)   // it is a stored form
 		_ = json.Unmarshal(values[stage.DayField], &day) // a field without a value leaves the answer's day
@@ -233,20 +242,20 @@ func (tr Transfer) restated(events []procedure.Event) []procedure.Event {
 }
 
 // readSum returns the amount of a transfer.
-func (loaded Loaded) readSum(events []procedure.Event, tr Transfer) money.Sum {
-	stage, _ := loaded.Proc.Stage(tr.Task.Stage)
+func (l Ledger) readSum(events []procedure.Event, tr Transfer) money.Sum {
+	stage, _ := l.Proc.Stage(tr.Task.Stage)
 	sumAfter := func(events []procedure.Event) money.Sum {
-		payment := money.NewPayment(loaded.Proc, hook.Intake{}, events, stage, tr.Task.Set, procedure.Actor{}, nil)
+		payment := money.NewPayment(l.Proc, hook.Intake{}, events, stage, tr.Task.Set, procedure.Actor{}, nil)
 		if tr.Task.Unfinished() || len(events) <= tr.answered {
 			return payment.SumToPay()
 		}
 		return payment.SumPaidBy(tr.Task.ID)
 	}
-	if loaded.Proc.Definition == "" { // its reports count the corrected amount too
+	if l.Proc.Definition == "" { // its reports count the corrected amount too
 		return sumAfter(tr.restated(events))
 	}
 
-	period := money.FindPeriod(loaded.Proc, events, tr.answered, stage, tr.Task.Round)
+	period := money.FindPeriod(l.Proc, events, tr.answered, stage, tr.Task.Round)
 	if found, exists := period.FindForm(events, tr.decided, max(tr.decided, tr.inForce+1)); exists {
 		return found.Sum
 	}
@@ -255,7 +264,7 @@ func (loaded Loaded) readSum(events []procedure.Event, tr Transfer) money.Sum {
 	isCorrection := func(e procedure.Event) bool { return e.Type == procedure.CaseCorrected }
 	hasChanged := tr.inForce < tr.made || slices.ContainsFunc(events[tr.inForce+1:], isCorrection)
 	switch {
-	case loaded.isTypedByPayer(stage, sum.Fields):
+	case l.isTypedByPayer(stage, sum.Fields):
 	case tr.Nth > 1 && tr.decided <= tr.answered: // it repeats a backdated transfer, with the corrections since then
 		return sumAfter(procedure.Restate(events[:tr.inForce+1])[:min(tr.decided, tr.inForce+1)])
 	case hasChanged:
@@ -268,19 +277,19 @@ func (loaded Loaded) readSum(events []procedure.Event, tr Transfer) money.Sum {
 func (tr Transfer) explainNoSum(sum money.Sum, hides func(field string) bool) string {
 	switch {
 	case slices.ContainsFunc(sum.Fields, hides):
-		return hiddenPayoutCell
+		return hiddenCell
 	case len(sum.Fields) == 0 && !tr.Task.Unfinished():
-		return emptyPayoutCell
+		return EmptyCell
 	}
 	return ""
 }
 
 // isTypedByPayer reports whether a paying stage asks for one of some fields, or for what it is computed from. Such a
 // field records the payment, so its correction says what was really paid.
-func (loaded Loaded) isTypedByPayer(stage procedure.Stage, fields []string) bool {
+func (l Ledger) isTypedByPayer(stage procedure.Stage, fields []string) bool {
 	isAsked := func(field string) bool { return slices.Contains(stage.Asks, field) }
 	return slices.ContainsFunc(fields, func(field string) bool {
-		return isAsked(field) || slices.ContainsFunc(loaded.Proc.AmountSources[field], isAsked)
+		return isAsked(field) || slices.ContainsFunc(l.Proc.AmountSources[field], isAsked)
 	})
 }
 
@@ -291,19 +300,19 @@ type PaidTotal struct {
 	NoSum   string // why Fen is not given, or ""
 }
 
-// addUpPaid returns the total of a case's payments for a user who may not read the hidden fields. It is zero without
+// AddUpPaid returns the total of a case's payments for a user who may not read the hidden fields. It is zero without
 // events.
-func (loaded Loaded) addUpPaid(events []procedure.Event, hidden []string) (total PaidTotal) {
+func (l Ledger) AddUpPaid(events []procedure.Event, hidden []string) (total PaidTotal) {
 	if len(events) == 0 {
 		return total
 	}
-	hidden = loaded.withFieldsOfTables(hidden)
+	hidden = l.WithFieldsOfTables(hidden)
 	hides := func(field string) bool { return slices.Contains(hidden, field) }
 
-	transfersOf := func(t record.Task) []Transfer { return loaded.listTransfers(events, t) }
-	for _, tr := range slicex.FlatMap(loaded.payingTasks(), transfersOf) {
+	transfersOf := func(t record.Task) []Transfer { return l.ListTransfers(events, t) }
+	for _, tr := range slicex.FlatMap(l.PayingTasks(), transfersOf) {
 		if tr.State == payments.Paid {
-			sum := loaded.readSum(events, tr)
+			sum := l.readSum(events, tr)
 			total.LastDay = calendar.Later(total.LastDay, tr.Day)
 			total.NoSum = cmp.Or(total.NoSum, tr.explainNoSum(sum, hides))
 			total.Fen += sum.Fen
@@ -314,4 +323,28 @@ func (loaded Loaded) addUpPaid(events []procedure.Event, hidden []string) (total
 		total.Fen = 0
 	}
 	return total
+}
+
+// StagesAwaitingAnswer returns the stages that have an unfinished task.
+func (l Ledger) StagesAwaitingAnswer() []procedure.Stage {
+	return slicex.Filter(l.Proc.Stages, func(stage procedure.Stage) bool {
+		return slices.ContainsFunc(l.Tasks, func(t record.Task) bool {
+			return t.Stage == stage.Name && t.Unfinished()
+		})
+	})
+}
+
+// NeedsVoucherFile reports whether the answer to a paying task needed an attachment.
+func (l Ledger) NeedsVoucherFile(t record.Task) bool {
+	stage, _ := l.Proc.Stage(t.Stage)
+	option, _ := stage.Option(t.Answer)
+	return option.Attachment
+}
+
+// StateBefore returns the state of the transfer to which a movement applies.
+func StateBefore(moved procedure.Transfer) payments.State {
+	if moved.LeavesUnpaid() {
+		return payments.Paid
+	}
+	return payments.Due
 }

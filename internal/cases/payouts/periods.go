@@ -1,4 +1,4 @@
-package cases
+package payouts
 
 import (
 	"cmp"
@@ -12,22 +12,22 @@ import (
 
 // FindDueTime returns since when the payment of a task is due. For a period, that may be before the task has opened.
 // answered is as in money.FindPeriod.
-func (loaded Loaded) FindDueTime(events []procedure.Event, answered int, t record.Task) time.Time {
-	stage, _ := loaded.Proc.Stage(t.Stage)
-	return cmp.Or(money.FindPeriod(loaded.Proc, events, answered, stage, t.Round).Due, t.OpenedAt)
+func (l Ledger) FindDueTime(events []procedure.Event, answered int, t record.Task) time.Time {
+	stage, _ := l.Proc.Stage(t.Stage)
+	return cmp.Or(money.FindPeriod(l.Proc, events, answered, stage, t.Round).Due, t.OpenedAt)
 }
 
 // listLaterPeriods returns what is owed for the periods that have ended before today, while the task of an earlier one
 // is open. A periodic payment has one open task at a time.
-func (r payoutReader) listLaterPeriods(open taskTransfer, today calendar.Date) (all []taskTransfer) {
+func (r Reader) listLaterPeriods(open taskTransfer, today calendar.Date) (all []taskTransfer) {
 	t := open.Task
 	stage, _ := r.Proc.Stage(t.Stage)
 	periods := r.Proc.PeriodRuns[t.Stage]
-	if !t.Unfinished() || t.Set != (procedure.Set{}) || len(stage.Asks) > 0 || open.today.hides(periods.From) {
+	if !t.Unfinished() || t.Set != (procedure.Set{}) || len(stage.Asks) > 0 || open.today.Hides(periods.From) {
 		return nil
 	}
 
-	first, isKnown := money.FindFirstDay(r.Proc, r.events, t.Stage)
+	first, isKnown := money.FindFirstDay(r.Proc, r.Events, t.Stage)
 	for n := t.Round + 1; isKnown && n <= periods.Times && periods.LastDay(first, n).Before(today); n++ {
 		later := open
 		later.Task.Round, later.Task.Subject = n, periods.DescribePeriod(first, n)

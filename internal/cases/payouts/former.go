@@ -1,4 +1,4 @@
-package cases
+package payouts
 
 import (
 	"regexp"
@@ -25,11 +25,11 @@ var (
 )
 
 // isFormer reports whether the definition has a format in which no stage could name the bank.
-func (f payoutForm) isFormer() bool { return f.format < 11 }
+func (f Form) isFormer() bool { return f.Format < 11 }
 
 // guessPayee returns the form's first name of a person, if it has one.
-func (f payoutForm) guessPayee() (_ []flow.Field, isFound bool) {
-	if name, found := slicex.Find(f.fields, isNameField); found {
+func (f Form) guessPayee() (_ []flow.Field, isFound bool) {
+	if name, found := slicex.Find(f.Fields, isNameField); found {
 		return []flow.Field{name}, true
 	}
 	return nil, false
@@ -37,8 +37,8 @@ func (f payoutForm) guessPayee() (_ []flow.Field, isFound bool) {
 
 // guessAccount returns the cells of the bank and of the account. If one field holds both, its text is divided where
 // that is unambiguous.
-func (f payoutForm) guessAccount(pays procedure.Payout) (bank, account string) {
-	banks := slicex.Filter(f.fields, isBankField)
+func (f Form) guessAccount(pays procedure.Payout) (bank, account string) {
+	banks := slicex.Filter(f.Fields, isBankField)
 	accounts := slices.DeleteFunc(f.named(pays.Accounts), isBankField)
 	bank, account = f.describe(banks), f.describe(accounts)
 
@@ -46,7 +46,7 @@ func (f payoutForm) guessAccount(pays procedure.Payout) (bank, account string) {
 	if !holdsBoth {
 		return bank, closeUpDigits(account)
 	}
-	if account == hiddenPayoutCell || account == emptyPayoutCell {
+	if account == hiddenCell || account == EmptyCell {
 		return account, account
 	}
 
@@ -58,7 +58,7 @@ func (f payoutForm) guessAccount(pays procedure.Payout) (bank, account string) {
 
 	before, after := strings.Trim(parts[1], bankSeparators), strings.Trim(parts[3], bankSeparators)
 	if bank = before + after; bank == "" {
-		bank = emptyPayoutCell
+		bank = EmptyCell
 	}
 	return bank, closeUpDigits(parts[2])
 }

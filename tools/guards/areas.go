@@ -55,7 +55,11 @@ var areas = []area{
 		model: "purchase",
 		layers: [][]string{
 			{"rules/purchase*.go"},
-			{"internal/purchases/purchase/*.go", "internal/purchases/purchase/*/*.go", "internal/purchases/planning/*.go"},
+			{
+				"internal/purchases/purchase/*.go",
+				"internal/purchases/purchase/*/*.go",
+				"internal/purchases/planning/*.go",
+			},
 			{"workflows/purchases/purchase*.go", "workflows/purchases/former*.go"},
 		},
 	},
@@ -70,7 +74,21 @@ var areas = []area{
 		name:  "cases",
 		model: "admission",
 		layers: [][]string{
-			{"internal/cases/*.go"},
+			{
+				"internal/cases/*.go",
+				"internal/cases/corrections/*.go",
+				"internal/cases/dayplan/*.go",
+				"internal/cases/debts/*.go",
+				"internal/cases/documents/*.go",
+				"internal/cases/duties/*.go",
+				"internal/cases/meetings/*.go",
+				"internal/cases/nextstep/*.go",
+				"internal/cases/objections/*.go",
+				"internal/cases/payouts/*.go",
+				"internal/cases/preparations/*.go",
+				"internal/cases/reseating/*.go",
+				"internal/cases/scheduled/*.go",
+			},
 		},
 	},
 	{

@@ -61,9 +61,9 @@ var composers = []string{
 // familyTesters are the packages of the core whose tests use built-in procedures, and so run again after an edit of
 // a family. Prefer a procedure of the test's own to a longer list.
 var familyTesters = []string{
-	"internal/cases", "internal/cases/awaited", "internal/notify", "internal/payments/money", "internal/procedure",
-	"internal/store", "server", "server/admin", "server/caseapi", "server/casetests", "server/opsapi",
-	"server/reporting",
+	"internal/cases", "internal/cases/awaited", "internal/cases/corrections", "internal/cases/nextstep",
+	"internal/notify", "internal/payments/money", "internal/procedure", "internal/store", "server", "server/admin",
+	"server/caseapi", "server/casetests", "server/opsapi", "server/reporting",
 }
 
 // Table lists the layers from the bottom up. A package that none covers fails the check, so that nobody adds a folder

@@ -18,7 +18,7 @@ FUZZTIME ?= 1m
 fuzz: need-go ## fuzz every parser; FUZZTIME=10m gives each ten minutes
 	@tools/scripts/fuzz $(FUZZTIME)
 
-GUARDS ?= ./server/... ./internal/access ./internal/cases ./test/api
+GUARDS ?= ./server/... ./internal/access ./internal/cases/... ./test/api
 
 .PHONY: guards
 guards: $(TOOLS)/guards ## take each check away in turn and name those that no test misses; GUARDS="./internal/store ./internal/polls/store" chooses others

@@ -302,7 +302,8 @@ func TestNobodyTakesOverASecondSeatOfACosigning(t *testing.T) {
 			name: "he does not while a helper has his task",
 			to:   zhao,
 			change: func(_ *workplace, ofHead *record.Task) {
-				ofHead.Owner, ofHead.Holder = new(casestest.StreetHead()), procedure.Holder{Unit: "street", User: "helper"}
+				ofHead.Owner = new(casestest.StreetHead())
+				ofHead.Holder = procedure.Holder{Unit: "street", User: "helper"}
 			},
 			want: "target.cosigner",
 		},

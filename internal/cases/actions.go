@@ -91,6 +91,7 @@ func (loaded Loaded) openTasksKey() string {
 	return strings.Join(open, " ")
 }
 
+// HoldsTask reports whether the user holds the post of a task, or represents one who does.
 func (loaded Loaded) HoldsTask(t record.Task) bool {
 	_, ok := loaded.Who.ActorFor(t.Holder, loaded.Case.Kind)
 	return ok

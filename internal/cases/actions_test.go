@@ -547,8 +547,10 @@ func TestNextIsWhoeverStarted(t *testing.T) {
 		loaded := Loaded{Proc: consent.Procedure(), Case: record.Case{InitiatorRole: by}}
 		require.Equal(t, "下一步：核定清册（"+title+"）。", loaded.nextSteps().Describe(consent.Advice.Options[0], record.Task{}))
 		require.Contains(t, loaded.nextSteps().Describe(consent.Advice.Options[1], record.Task{}), "本办件结束，不再流转")
-		require.Contains(t,
-			loaded.nextSteps().Describe(procedure.Option{Effect: procedure.Stop, Then: []string{"roll"}}, record.Task{}),
+		require.Contains(
+			t,
+			loaded.nextSteps().
+				Describe(procedure.Option{Effect: procedure.Stop, Then: []string{"roll"}}, record.Task{}),
 			"下一步：核定清册",
 		)
 		require.Contains(t, loaded.nextSteps().Describe(consent.Count.Options[0], record.Task{}), "居务监督委员会主任")

@@ -53,18 +53,19 @@ func TestTheEarliestDayOfAnAnswer(t *testing.T) {
 
 func TestAnEarlierDayLiftsOnlyABlockerWhoseLastDayItMeets(t *testing.T) {
 	t.Parallel()
+	october := casestest.InOctober
 	var none calendar.Date
 	for name, c := range map[string]struct {
 		earliest, last, happened calendar.Date
 		allowed, earlierOnly     bool
 	}{
-		"on the last day":         {casestest.InOctober(12), casestest.InOctober(13), casestest.InOctober(13), true, true},
-		"a day later":             {casestest.InOctober(12), casestest.InOctober(13), casestest.InOctober(14), false, true},
-		"no day is named":         {casestest.InOctober(12), casestest.InOctober(13), none, false, true},
-		"reached on the last day": {casestest.InOctober(13), casestest.InOctober(13), casestest.InOctober(13), true, true},
-		"reached too late":        {casestest.InOctober(14), casestest.InOctober(13), none, false, false},
-		"not to be dated back":    {none, casestest.InOctober(13), none, false, false},
-		"blocked on every day":    {casestest.InOctober(12), none, casestest.InOctober(12), false, false},
+		"on the last day":         {october(12), october(13), october(13), true, true},
+		"a day later":             {october(12), october(13), october(14), false, true},
+		"no day is named":         {october(12), october(13), none, false, true},
+		"reached on the last day": {october(13), october(13), october(13), true, true},
+		"reached too late":        {october(14), october(13), none, false, false},
+		"not to be dated back":    {none, october(13), none, false, false},
+		"blocked on every day":    {october(12), none, october(12), false, false},
 	} {
 		var loaded Loaded
 		if c.happened != none {

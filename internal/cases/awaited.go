@@ -10,7 +10,6 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases/casecache"
-	"gongzhi/internal/cases/damage"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
@@ -134,53 +133,9 @@ func (s *Service) loadTaskNews(
 	return all, err
 }
 
-// AddAwaited sets Awaited of the rows of a list of cases, for the task that each row shows.
-func (s *Service) AddAwaited(ctx context.Context, rows []CaseRow) error {
-	waiting := slicex.Filter(rows, func(r CaseRow) bool { return r.OpenTasks > 0 && !r.Unreadable })
-	open, err := s.loadOpenTasks(ctx, slicex.Map(waiting, func(r CaseRow) string { return r.Number }))
-	if err != nil {
-		return err
-	}
-
-	shown := make([]record.Task, len(rows))
-	for i, row := range rows {
-		shown[i] = row.WithOwnStep().findShownTask(open)
-	}
-
-	all, err := s.Awaited(ctx, shown)
-	for i := range rows {
-		rows[i].Awaited = all[shown[i].ID]
-	}
-	return err
-}
-
-// findShownTask returns the task that a row names as its next, or the zero value if its case waits for none.
-func (r CaseRow) findShownTask(open []record.Task) record.Task {
-	tasks := slicex.Filter(open, func(t record.Task) bool {
-		return t.Case == r.Number && t.Title == r.NextTitle && !t.Optional
-	})
-	named := slicex.Filter(tasks, func(t record.Task) bool { return strings.HasPrefix(r.NextWho, t.Holder.Title()) })
-	if len(named) > 0 { // there is none after a unit was renamed
-		tasks = named
-	}
-	if len(tasks) == 0 {
-		return record.Task{}
-	}
-	return slices.MinFunc(tasks, compareTasksByDue)
-}
-
 // isStaff reports whether a principal is an official, and not a resident, a supplier or another system.
 func isStaff(who *access.Principal) bool {
 	return who != nil && who.Service == nil && len(who.Posts)+len(who.Represents) > 0
-}
-
-// loadOpenTasks returns the open tasks of some cases, with Optional and Expected.
-func (s *Service) loadOpenTasks(ctx context.Context, numbers []string) ([]record.Task, error) {
-	tasks, err := s.Lists.OpenTasksOf(ctx, slices.Compact(slices.Sorted(slices.Values(numbers))))
-	if err != nil {
-		return nil, err
-	}
-	return tasks, damage.Skip(ctx, s.Lists.FillExpected(ctx, tasks))
 }
 
 // loadRemindedTasks returns tasks with their cases, stages and deadlines. It leaves out those of damaged cases.

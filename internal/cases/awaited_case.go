@@ -26,7 +26,7 @@ func (loaded Loaded) describeAwaiting(waits []record.Wait) Awaiting {
 	}
 
 	slices.SortStableFunc(tasks, func(a, b record.Task) int {
-		return cmp.Or(loaded.rankAwaited(a)-loaded.rankAwaited(b), compareTasksByDue(a, b))
+		return cmp.Or(loaded.rankAwaited(a)-loaded.rankAwaited(b), CompareTasksByDue(a, b))
 	})
 	a := Awaiting{Tasks: slicex.Map(tasks, func(t record.Task) string { return t.ID })}
 
@@ -63,6 +63,7 @@ func (loaded Loaded) rankAwaited(t record.Task) int {
 	return 2
 }
 
-func compareTasksByDue(a, b record.Task) int {
+// CompareTasksByDue orders tasks by their deadlines.
+func CompareTasksByDue(a, b record.Task) int {
 	return compareByDue(wording.Pending{Due: a.Due}, wording.Pending{Due: b.Due})
 }

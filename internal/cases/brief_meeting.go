@@ -51,7 +51,9 @@ func (loaded Loaded) DescribeDecidedChanges(
 	maps.Copy(inEither, after)
 	for _, field := range slices.Sorted(maps.Keys(inEither)) {
 		if !slices.Contains(stage.Asks, field) && !loaded.Proc.SaysTheSame(field, before[field], after[field]) {
-			changes = append(changes, loaded.formComparer().DescribeReplacement(layout, field, before[field], after[field])...)
+			changes = append(
+				changes,
+				loaded.formComparer().DescribeReplacement(layout, field, before[field], after[field])...)
 		}
 	}
 	return changes

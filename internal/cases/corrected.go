@@ -21,7 +21,8 @@ type Assessor interface {
 	// correction now.
 	Reassess(ctx context.Context, loaded Loaded, t record.Task, a *Prepared) error
 	// FindBrokenRules returns the blocking findings that the rules of earlier entries raise because an answer to t
-	// changes the form before to after, both as t sees them. It reads nothing if the answer only fills in its own fields.
+	// changes the form before to after, both as t sees them. It reads nothing if the answer only fills in its own
+	// fields.
 	FindBrokenRules(
 		ctx context.Context, loaded Loaded, intake hook.Intake, t record.Task, before, after json.RawMessage,
 	) ([]procedure.Finding, error)

@@ -8,8 +8,6 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
-	"gongzhi/internal/cases/damage"
-	"gongzhi/internal/payments/money"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/wording"
 	"gongzhi/internal/record"
@@ -129,28 +127,6 @@ func (s *Service) awaitedApplicant(ctx context.Context, number string) (string, 
 	return cmp.Or(kase.UnitName, procedure.Applicant), err
 }
 
-// CaseRow is a case with the time remaining to its nearest deadline.
-type CaseRow struct {
-	record.Case
-	Left  *wording.TimeLeft `json:"left,omitempty" doc:"the time left until the nearest deadline, in that deadline's unit"`
-	Stuck []string          `json:"stuck,omitempty" doc:"the reasons why an open case is stuck, in words"`
-
-	Awaited *Awaited `json:"awaited,omitempty" doc:"the people who have the task that the row shows, and how they were reminded; only for staff"`
-
-	Begins string `json:"begins,omitempty" doc:"the civil day of the beginning, if the case waits for something to begin; pages show it instead of next_day"`
-
-	Amount *money.CaseAmount `json:"amount,omitempty" doc:"the sum that the case is about; absent if it has none, or if it is private, periodic or not known yet"`
-
-	StuckCauses []record.Focus `json:"-"` // the codes behind Stuck
-
-	Own           *OwnStep `json:"own,omitempty" doc:"the most pressing task of the units that the session oversees; in lists with held_by, and else for an overdue case unless late_elsewhere"`
-	Late          bool     `json:"late,omitempty" doc:"whether the case is late: it is not suspended, and has a task past its deadline"`
-	LateElsewhere bool     `json:"late_elsewhere,omitempty" doc:"whether the case is overdue only at units that the session does not oversee, or that held_by and area leave out"`
-
-	PaymentWarnings []string `json:"payment_warnings,omitempty" doc:"the warnings despite which it has paid; only in a list with altered=warned_payment"`
-	Irregularities  []string `json:"irregularities,omitempty" doc:"the breaches of rules that were recorded as they happened; only in a list with altered=irregular"`
-}
-
 // DeadlineView is a clock of a case with its remaining time.
 type DeadlineView struct {
 	record.Deadline
@@ -166,8 +142,8 @@ type WaitView struct {
 	Begins string                  `json:"begins,omitempty" doc:"the civil day of the beginning, if the case waits for something to begin"`
 }
 
-// withAwaitedParty relabels a wait with the party that acts meanwhile and what it does, if the procedure names one.
-func withAwaitedParty(p procedure.Procedure, w record.Wait) record.Wait {
+// WithAwaitedParty relabels a wait with the party that acts meanwhile and what it does, if the procedure names one.
+func WithAwaitedParty(p procedure.Procedure, w record.Wait) record.Wait {
 	if party, named := p.Awaits[w.What]; named {
 		w.AwaitedParty = party.Who
 		w.For = party.Does
@@ -176,8 +152,8 @@ func withAwaitedParty(p procedure.Procedure, w record.Wait) record.Wait {
 	return w
 }
 
-// findBeginning returns the day on which the thing that a case waits for begins, or "" if it waits for an end.
-func findBeginning(p procedure.Procedure, w record.Wait) string {
+// FindBeginning returns the day on which the thing that a case waits for begins, or "" if it waits for an end.
+func FindBeginning(p procedure.Procedure, w record.Wait) string {
 	if _, begins := p.Beginnings[w.What]; !begins || w.Until == nil {
 		return ""
 	}
@@ -191,7 +167,7 @@ func waitViews(p procedure.Procedure, waits []record.Wait, now time.Time) []Wait
 		if party, named := p.Awaits[w.What]; named {
 			views[i].Party = &party
 		}
-		views[i].Begins = findBeginning(p, w)
+		views[i].Begins = FindBeginning(p, w)
 		if w.Closed == nil && w.Until != nil {
 			views[i].Left = wording.DaysLeft(*w.Until, now)
 		}
@@ -275,77 +251,6 @@ func (s *Service) CaseLeft(c record.Case, cal *calendar.Calendar) *wording.TimeL
 		}
 	}
 	return FormatTimeLeft(s.timeLeft(stage.UnitUntil(c.NextDue), c.NextDay, c.NextDue, false, cal), c.Card)
-}
-
-// Rows converts cases to list rows with their state's name, the time left and the reasons why they are stuck. The
-// row of an open case without open tasks names the period or the outside party that the case waits for, as the
-// case's page does.
-func (s *Service) Rows(ctx context.Context, cases []record.Case) ([]CaseRow, error) {
-	cal, err := s.Reader.Calendar(ctx, "")
-	if err != nil {
-		return nil, err
-	}
-
-	if cases, err = s.WithResultNotes(ctx, cases...); err != nil {
-		return nil, err
-	}
-
-	var open, idle []string
-	for _, c := range cases {
-		if c.ClosedAt == nil {
-			open = append(open, c.Number)
-		}
-		if c.OpenTasks == 0 && c.ClosedAt == nil {
-			idle = append(idle, c.Number)
-		}
-	}
-
-	waits, err := s.Lists.OpenWaits(ctx, idle)
-	if err != nil {
-		return nil, err
-	}
-	if err := damage.Skip(ctx, s.rewordChildWaits(ctx, waits)); err != nil {
-		return nil, err
-	}
-
-	stuck, err := s.Lists.StuckCauses(ctx, open)
-	if err != nil {
-		return nil, err
-	}
-
-	rows := make([]CaseRow, 0, len(cases))
-	for _, c := range cases {
-		kind, _ := s.Procedure(c.Kind)
-		c.NameState(kind)
-		row := CaseRow{Case: c, Left: s.CaseLeft(c, cal)}
-		if i := slices.IndexFunc(waits, func(w record.Wait) bool { return w.Case == c.Number }); i >= 0 {
-			row.showWait(withAwaitedParty(kind, waits[i]), s.Clock.Now())
-			row.Begins = findBeginning(kind, waits[i])
-		}
-		row.StuckCauses = stuckCauses(c, stuck[c.Number])
-		for _, cause := range row.StuckCauses {
-			row.Stuck = append(row.Stuck, cause.Title())
-		}
-		if c.Unreadable {
-			row.Stuck = []string{damage.Title}
-		}
-		rows = append(rows, row)
-	}
-
-	return rows, nil
-}
-
-// showWait sets the row's next step, responsible party and due date from a wait.
-func (r *CaseRow) showWait(w record.Wait, now time.Time) {
-	r.NextTitle, r.NextWho = w.For, w.AwaitedParty
-	if w.AwaitedParty == procedure.Time {
-		r.NextWho = w.For
-	}
-	if w.Until != nil {
-		r.NextDue = w.Until
-		r.NextDay = calendar.DateOf(w.Until.Add(-1)).String()
-		r.Left = wording.DaysLeft(*w.Until, now)
-	}
 }
 
 func (s *Service) deadlineView(d record.Deadline, cal *calendar.Calendar) DeadlineView {

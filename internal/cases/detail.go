@@ -183,7 +183,7 @@ func (b *detailBuilder) addDeadlinesAndWaits(ctx context.Context) error {
 		b.detail.Deadlines = append(b.detail.Deadlines, view)
 	}
 
-	if err := b.service.rewordChildWaits(ctx, b.waits); err != nil {
+	if err := b.service.RewordChildWaits(ctx, b.waits); err != nil {
 		return err
 	}
 	b.detail.Waits = waitViews(b.loaded.Proc, b.waits, b.service.Clock.Now())

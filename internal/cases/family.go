@@ -182,9 +182,9 @@ func (s *Service) addEndingChildrenToHints(actions []ActionView, children []reco
 	}
 }
 
-// rewordChildWaits replaces, in place, the text of each open wait for a child case by a count, if several children are
+// RewordChildWaits replaces, in place, the text of each open wait for a child case by a count, if several children are
 // running. The workflow waits for one child after the other, which says nothing about how far they are.
-func (s *Service) rewordChildWaits(ctx context.Context, waits []record.Wait) error {
+func (s *Service) RewordChildWaits(ctx context.Context, waits []record.Wait) error {
 	for i, w := range waits {
 		if w.Closed != nil || w.What != procedure.WaitChild {
 			continue

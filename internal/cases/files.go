@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/record"
 )
 
+// LoadAttachments returns the attachments with some ids.
 func (s *Service) LoadAttachments(ctx context.Context, ids []string) ([]record.Attachment, error) {
 	if len(ids) == 0 {
 		return []record.Attachment{}, nil

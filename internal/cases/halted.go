@@ -2,7 +2,6 @@ package cases
 
 import (
 	"context"
-	"slices"
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure/wording"
@@ -29,15 +28,4 @@ func (s *Service) describeHalt(ctx context.Context, c record.Case) (wording.Sent
 		Parts: []wording.Phrase{{Text: what, Strong: true}, {Text: rest}},
 		Tone:  wording.ToneRed,
 	}, nil
-}
-
-// stuckCauses returns the causes that block an open case: its incidents, and its own vacancy or suspension.
-func stuckCauses(c record.Case, incidents []record.Focus) (causes []record.Focus) {
-	for _, cause := range record.StuckCauses() {
-		own := (cause == record.FocusUnmanned && c.Unmanned) || (cause == record.FocusSuspended && c.Suspended != nil)
-		if c.State.Open() && (own || slices.Contains(incidents, cause)) {
-			causes = append(causes, cause)
-		}
-	}
-	return causes
 }

@@ -4,27 +4,7 @@ import (
 	"context"
 	"testing"
 	"time"
-
-	"gongzhi/internal/procedure"
-	"gongzhi/internal/record"
 )
-
-func TestWhyACaseIsStuck(t *testing.T) {
-	t.Parallel()
-	unmanned := func(s *sample) { s.Case.Unmanned = true }
-	suspended := func(s *sample) { s.Case.Suspended = &procedure.Suspension{} }
-	own := ruleOf(t, func(s *sample) []record.Focus { return stuckCauses(s.Case, nil) })
-	failed := ruleOf(
-		t,
-		func(s *sample) []record.Focus { return stuckCauses(s.Case, []record.Focus{record.FocusFault}) },
-	)
-
-	own.gives(nil, "nothing holds it")
-	own.gives([]record.Focus{record.FocusUnmanned}, "a post is vacant", unmanned)
-	own.gives([]record.Focus{record.FocusSuspended}, "it is suspended", suspended)
-	failed.gives([]record.Focus{record.FocusFault}, "an incident holds it")
-	failed.gives(nil, "it has ended", unmanned, caseEnded)
-}
 
 // haltedReader says since when a failure has stopped the case.
 type haltedReader struct {

@@ -5,7 +5,6 @@ import (
 	"context"
 	"slices"
 
-	"gongzhi/internal/cases/damage"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
@@ -117,29 +116,4 @@ func (s *Service) findHeadOf(ctx context.Context, district string, author proced
 		return seating.FindSubstitute(ctx, head, nil)
 	}
 	return &head, nil
-}
-
-// AddIrregularities gives each row of a list all irregular findings that its record has kept.
-func (s *Service) AddIrregularities(ctx context.Context, rows []CaseRow) error {
-	for i, row := range rows {
-		proc, _ := s.Procedure(row.Kind)
-		hidden, err := proc.Hidden(nil)
-		if err != nil {
-			return err
-		}
-		entries, err := s.Reader.DoubtedAnswers(ctx, row.Number)
-		if err := damage.Skip(ctx, err); err != nil {
-			return err
-		}
-
-		for _, entry := range entries {
-			for _, found := range slicex.Filter(entry.Warnings, procedure.Finding.IsIrregular) {
-				if slices.Contains(hidden, found.RootField()) {
-					found.Message = "涉及保密字段，见办理记录"
-				}
-				rows[i].Irregularities = record.AppendOnce(rows[i].Irregularities, found.Message)
-			}
-		}
-	}
-	return nil
 }

@@ -63,7 +63,8 @@ func TestTheHeadIsToldOnceOfAnIrregularEntry(t *testing.T) {
 	require.Equal(t, procedure.GovernmentOffice, store(head, nil).ToldOfIrregular.Role, "the head's own entry")
 	require.Nil(t, store(clerk, nil, record.DoubtedAnswer{Warnings: begunEarly()}).ToldOfIrregular, "told before")
 
-	for _, told := range [][]procedure.Holder{{casestest.StreetOffice()}, {casestest.StreetOffice(), casestest.StreetHead()}} {
+	office := casestest.StreetOffice()
+	for _, told := range [][]procedure.Holder{{office}, {office, casestest.StreetHead()}} {
 		payment := store(clerk, told)
 		require.Nil(t, payment.ToldOfIrregular, "the message about the payment tells him")
 		require.Equal(t, []procedure.Holder{casestest.StreetOffice(), casestest.StreetHead()}, payment.ToldOfPayment)

@@ -67,6 +67,7 @@ func (s *Service) NewFormAttachments(
 	return papers, nil
 }
 
+// FieldTitle returns the title of a field of the procedure's form.
 func FieldTitle(p procedure.Procedure, field string) string {
 	titles, _ := p.Fields()
 	return cmp.Or(titles[field], field)

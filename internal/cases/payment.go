@@ -209,14 +209,3 @@ func (loaded Loaded) FindOutdated(
 	}
 	return after(events[:money.FindFormOfDay(events, day, dueSince)+1]).FindOutdated(after(events), t.ID)
 }
-
-// AddPaymentWarnings gives each row of a list the reasons of its warned payments.
-func (s *Service) AddPaymentWarnings(ctx context.Context, rows []CaseRow) error {
-	byCase, err := s.Lists.WarnedPaymentsOf(ctx, slicex.Map(rows, func(row CaseRow) string { return row.Number }))
-	for i, row := range rows {
-		for _, payment := range byCase[row.Number] {
-			rows[i].PaymentWarnings = record.AppendOnce(rows[i].PaymentWarnings, payment.Reason)
-		}
-	}
-	return err
-}

@@ -22,6 +22,7 @@ const (
 	TakesPapers        = "打印或下载文书"
 )
 
+// UnrecordedNote tells a user why a page lacks its private fields while readings cannot be recorded.
 const UnrecordedNote = "操作日志暂时无法写入，本页不显示保密字段，也暂不能办理。请通知运维人员，恢复后刷新本页。"
 
 // NoteReading notes that the response shows the user private data of a case. The entry is filed under the case's unit,

@@ -92,7 +92,7 @@ func ruleOf[T any](t *testing.T, decide func(*sample) T, common ...func(*sample)
 }
 
 // gives is one row: it changes a new sample, and checks what the rule decides for it. The row is a subtest with
-// its name, so -run 'TestWhichNewValuesCountAsAChange/a_computed_one$' runs it alone.
+// its name, so -run can select it.
 func (r sampleRule[T]) gives(want T, name string, changes ...func(*sample)) {
 	r.t.Helper()
 	r.t.Run(name, func(t *testing.T) {

@@ -17,7 +17,7 @@ import (
 // This file keeps open tasks assigned to people who can do them, which is called reseating. A task belongs to a post
 // (a role in a unit), and a post may be filled or vacated, or its holders may become parties to the case. The server
 // compares the tasks with today's posts, and sends the workflow a command for each difference. It does so after each
-// change that it makes itself, and in periodic sweeps for all others. seating_pass.go chooses the cases.
+// change that it makes itself, and in periodic sweeps for all others. Package reseating chooses the cases.
 
 // Incumbents returns the people who hold a post on a day. It implements procedure.Staffing.
 func (s *Service) Incumbents(ctx context.Context, h procedure.Holder, day string) ([]procedure.Person, error) {

@@ -187,7 +187,8 @@ func TestATaskFollowsTheStaffOfItsPost(t *testing.T) {
 			name: "it does not return once he has transferred it",
 			change: func(w *workplace) {
 				withHeadAndColleague(w)
-				w.Review().Seat, w.Review().Holder = new(casestest.StreetHead()), procedure.Holder{Unit: "street", User: "wang"}
+				w.Review().Seat = new(casestest.StreetHead())
+				w.Review().Holder = procedure.Holder{Unit: "street", User: "wang"}
 			},
 			want: nil,
 		},

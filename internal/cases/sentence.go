@@ -98,7 +98,7 @@ func (loaded Loaded) listOpenWaits(waits []record.Wait) (open []procedure.Waitin
 			continue
 		}
 
-		w = withAwaitedParty(loaded.Proc, w)
+		w = WithAwaitedParty(loaded.Proc, w)
 		_, begins := loaded.Proc.Beginnings[w.What]
 		open = append(open, procedure.Waiting{
 			Wait:         w.Wait,

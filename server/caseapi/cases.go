@@ -8,6 +8,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/caselist"
 	"gongzhi/internal/cases/history"
 	"gongzhi/internal/payments/money"
 	"gongzhi/internal/procedure"
@@ -86,7 +87,7 @@ func (in CaseQuery) parseDays(f *record.CaseFilter) error {
 
 // CaseList is a page of the list of cases.
 type CaseList struct {
-	record.Page[cases.CaseRow]
+	record.Page[caselist.CaseRow]
 	Total *money.CaseTotal `json:"total,omitempty" doc:"the figures of all the matching cases; on the first page, if the request asks for them"`
 }
 
@@ -100,24 +101,24 @@ func (s *Service) listCases(ctx context.Context, in *casesInput) (*rest.Reply[Ca
 	if err != nil {
 		return nil, err
 	}
-	rows, err := s.Cases.Rows(ctx, page.Items)
+	rows, err := s.caseList().Rows(ctx, page.Items)
 	if err == nil {
-		err = s.Cases.AddOwnSteps(ctx, rows, f)
+		err = s.caseList().AddOwnSteps(ctx, rows, f)
 	}
 	if err == nil {
-		err = s.Cases.AddAwaited(ctx, rows)
+		err = s.caseList().AddAwaited(ctx, rows)
 	}
 	if err == nil && f.Altered.How == record.AlteredPayment {
-		err = s.Cases.AddPaymentWarnings(ctx, rows)
+		err = s.caseList().AddPaymentWarnings(ctx, rows)
 	}
 	if err == nil && f.Altered.How == record.AlteredIrregular {
-		err = s.Cases.AddIrregularities(ctx, rows)
+		err = s.caseList().AddIrregularities(ctx, rows)
 	}
 	if err == nil {
 		err = s.addAmounts(ctx, rows)
 	}
 
-	list := CaseList{Page: record.Page[cases.CaseRow]{Items: rows, Next: page.Next}}
+	list := CaseList{Page: record.Page[caselist.CaseRow]{Items: rows, Next: page.Next}}
 	if err == nil && in.Total && in.After == "" {
 		list.Total = new(money.CaseTotal)
 		*list.Total, err = s.Reader.CaseTotal(ctx, access.From(ctx).Scope, f)
@@ -125,8 +126,8 @@ func (s *Service) listCases(ctx context.Context, in *casesInput) (*rest.Reply[Ca
 	return rest.Answer(list), err
 }
 
-func (s *Service) addAmounts(ctx context.Context, rows []cases.CaseRow) error {
-	amounts, err := s.Reader.CaseAmounts(ctx, slicex.Map(rows, func(row cases.CaseRow) string { return row.Number }))
+func (s *Service) addAmounts(ctx context.Context, rows []caselist.CaseRow) error {
+	amounts, err := s.Reader.CaseAmounts(ctx, slicex.Map(rows, func(row caselist.CaseRow) string { return row.Number }))
 	for i, row := range rows {
 		rows[i].Amount = amounts[row.Number]
 	}

@@ -9,8 +9,9 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
-	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/caselist"
 	"gongzhi/internal/cases/damage"
+	"gongzhi/internal/cases/listexport"
 	"gongzhi/internal/payments/money"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
@@ -28,14 +29,15 @@ type casesExportInput struct {
 // warningColumn is the index of the column 提示 in the sheet of cases.
 const warningColumn = 8
 
-// casesXLSX returns the filtered case list as an Excel workbook. It refuses if more than cases.MaxExported cases match.
+// casesXLSX returns the filtered case list as an Excel workbook. It refuses if more than listexport.MaxExported cases
+// match.
 func (s *Service) casesXLSX(ctx context.Context, in *casesExportInput) (*rest.Stream, error) {
 	filter, err := s.caseFilter(ctx, in.CaseQuery)
 	if err != nil {
 		return nil, err
 	}
 
-	list, err := cases.ReadAllForExport(func(after string, limit int) (record.Page[record.Case], error) {
+	list, err := listexport.ReadAllForExport(func(after string, limit int) (record.Page[record.Case], error) {
 		filter.After, filter.Limit = after, limit
 		return s.Reader.Cases(ctx, access.From(ctx).Scope, filter)
 	}, func(c record.Case) string { return c.Number })
@@ -43,18 +45,18 @@ func (s *Service) casesXLSX(ctx context.Context, in *casesExportInput) (*rest.St
 		return nil, err
 	}
 
-	rows, err := s.Cases.Rows(ctx, list)
+	rows, err := s.caseList().Rows(ctx, list)
 	if err != nil {
 		return nil, err
 	}
-	if err := s.Cases.AddPaymentWarnings(ctx, rows); err != nil {
+	if err := s.caseList().AddPaymentWarnings(ctx, rows); err != nil {
 		return nil, err
 	}
 	if err := s.addAmounts(ctx, rows); err != nil {
 		return nil, err
 	}
 	if filter.HeldBy != "" {
-		if err := s.Cases.AddOwnSteps(ctx, rows, filter); err != nil {
+		if err := s.caseList().AddOwnSteps(ctx, rows, filter); err != nil {
 			return nil, err
 		}
 	}
@@ -96,7 +98,7 @@ func (s *Service) casesXLSX(ctx context.Context, in *casesExportInput) (*rest.St
 			cmp.Or(row.Begins, c.NextDay),
 			caseWarning(row.WithOwnStep(), filter.Now),
 			c.UnitName,
-			cases.StreetOf(units, c.Unit),
+			listexport.StreetOf(units, c.Unit),
 			c.InitiatorName,
 			formatDateAndMinute(c.StartedAt),
 			ended,
@@ -120,7 +122,7 @@ func (s *Service) casesXLSX(ctx context.Context, in *casesExportInput) (*rest.St
 		Rows: [][]any{
 			{
 				fmt.Sprintf("%s 导出，共 %d 件。一次至多导出 %d 件。",
-					formatDateAndMinute(filter.Now), len(list), cases.MaxExported),
+					formatDateAndMinute(filter.Now), len(list), listexport.MaxExported),
 			},
 		},
 	}
@@ -169,8 +171,8 @@ func (s *Service) casesXLSX(ctx context.Context, in *casesExportInput) (*rest.St
 }
 
 // addIrregularColumn adds to the sheet of some cases a last column with their irregular findings.
-func (s *Service) addIrregularColumn(ctx context.Context, sheet *spreadsheet.Sheet, rows []cases.CaseRow) error {
-	if err := s.Cases.AddIrregularities(ctx, rows); err != nil {
+func (s *Service) addIrregularColumn(ctx context.Context, sheet *spreadsheet.Sheet, rows []caselist.CaseRow) error {
+	if err := s.caseList().AddIrregularities(ctx, rows); err != nil {
 		return err
 	}
 
@@ -224,7 +226,7 @@ var heldByTitles = map[record.HeldBy]string{
 var cardTitles = map[string]string{"yellow": "黄牌", "red": "红牌"}
 
 // caseWarning returns the first warning that applies to an open case (stuck, overdue, paused, yellow card), or else "".
-func caseWarning(c cases.CaseRow, now time.Time) string {
+func caseWarning(c caselist.CaseRow, now time.Time) string {
 	switch {
 	case c.Unreadable:
 		return damage.Title
@@ -287,4 +289,8 @@ func describeFilter(
 	}
 
 	return lines
+}
+
+func (s *Service) caseList() caselist.Service {
+	return caselist.Service{Cases: s.Cases, Reader: s.Cases.Reader, Lists: s.Cases.Lists, Clock: s.Cases.Clock}
 }

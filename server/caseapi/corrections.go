@@ -36,7 +36,10 @@ func (s *Service) correctionRoutes() []rest.Route {
 	}
 }
 
-func (s *Service) listCorrections(ctx context.Context, in *rest.CasePath) (*rest.Reply[*corrections.CorrectionsView], error) {
+func (s *Service) listCorrections(
+	ctx context.Context,
+	in *rest.CasePath,
+) (*rest.Reply[*corrections.CorrectionsView], error) {
 	return rest.ReplyOf(s.Corrections.Corrections(ctx, in.Number))
 }
 

@@ -23,5 +23,10 @@ func (s *Service) getCaseGraph(ctx context.Context, in *rest.CasePath) (*rest.Re
 }
 
 func (s *Service) flowcharts() flowchart.Service {
-	return flowchart.Service{Cases: s.Cases, Reader: s.Cases.Reader, Definitions: s.Cases.Definitions, Clock: s.Cases.Clock}
+	return flowchart.Service{
+		Cases:       s.Cases,
+		Reader:      s.Cases.Reader,
+		Definitions: s.Cases.Definitions,
+		Clock:       s.Cases.Clock,
+	}
 }

@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/caselist"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
@@ -34,7 +35,7 @@ func TestPageAndListsNameTheSamePeople(t *testing.T) {
 	require.False(t, onPage.Read)
 	require.True(t, onPage.MayUrge)
 
-	rows := servertest.ReadOK[record.Page[cases.CaseRow]](t, clerk.Do(http.MethodGet, "/cases", nil))
+	rows := servertest.ReadOK[record.Page[caselist.CaseRow]](t, clerk.Do(http.MethodGet, "/cases", nil))
 	require.Equal(t, onPage, rows.Items[0].Awaited)
 
 	tasks := servertest.ReadOK[record.Page[cases.TaskRow]](t, member.Do(http.MethodGet, "/tasks", nil))
@@ -73,7 +74,7 @@ func TestARecusedHolderIsNotAwaited(t *testing.T) {
 	require.Equal(t, "示例-王五", onPage.Who)
 	require.True(t, onPage.MayUrge)
 
-	rows := servertest.ReadOK[record.Page[cases.CaseRow]](t, clerk.Do(http.MethodGet, "/cases", nil))
+	rows := servertest.ReadOK[record.Page[caselist.CaseRow]](t, clerk.Do(http.MethodGet, "/cases", nil))
 	require.Equal(t, onPage, rows.Items[0].Awaited)
 
 	w.Hires("namesake", "示例-李四", "XW-CZ", procedure.AdmissionMember)

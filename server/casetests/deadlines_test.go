@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/caselist"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/server/servertest"
@@ -24,9 +25,9 @@ func TestAnIdleCaseNamesItsWait(t *testing.T) {
 		procedure.WaitOpened,
 		procedure.Waiting{Wait: "opinions", For: "询异届满", AwaitedParty: "时间", Until: &until},
 	)
-	row := func() cases.CaseRow {
-		page := servertest.Read[record.Page[cases.CaseRow]](t, w.As("office").Do(http.MethodGet, "/cases", nil))
-		i := slices.IndexFunc(page.Items, func(c cases.CaseRow) bool { return c.Number == number })
+	row := func() caselist.CaseRow {
+		page := servertest.Read[record.Page[caselist.CaseRow]](t, w.As("office").Do(http.MethodGet, "/cases", nil))
+		i := slices.IndexFunc(page.Items, func(c caselist.CaseRow) bool { return c.Number == number })
 		require.GreaterOrEqual(t, i, 0)
 		return page.Items[i]
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/caselist"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/server/servertest"
@@ -21,8 +22,8 @@ func TestAnAuditorReadsWhatWasIrregular(t *testing.T) {
 	get := func(path string) *httptest.ResponseRecorder {
 		return servertest.Expect(t, http.StatusOK, w.As("office").Do(http.MethodGet, path, nil))
 	}
-	list := func() []cases.CaseRow {
-		return servertest.Read[record.Page[cases.CaseRow]](t, get("/cases?altered=irregular")).Items
+	list := func() []caselist.CaseRow {
+		return servertest.Read[record.Page[caselist.CaseRow]](t, get("/cases?altered=irregular")).Items
 	}
 	require.Empty(t, list())
 

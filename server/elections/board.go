@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/access/partial"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/cases/casecache"
+	"gongzhi/internal/cases/caselist"
 	"gongzhi/internal/cases/damage"
 	"gongzhi/internal/cases/dayplan"
 	"gongzhi/internal/elections"
@@ -167,7 +168,7 @@ func (s *Service) listElections(
 	from := slices.IndexFunc(lines, func(l line) bool { return l.of.Number == in.After }) + 1
 	to := min(from+in.Limit, len(lines))
 	page := slicex.Map(lines[from:to], func(l line) record.Case { return l.of })
-	rows, err := s.Cases.Rows(ctx, page)
+	rows, err := s.caseList().Rows(ctx, page)
 	if err != nil {
 		return nil, err
 	}
@@ -440,4 +441,8 @@ func (s *Service) checkLimitIsWaivable(ctx context.Context, number string) error
 			step.Basis.Text)
 	}
 	return err
+}
+
+func (s *Service) caseList() caselist.Service {
+	return caselist.Service{Cases: s.Cases, Reader: s.Cases.Reader, Lists: s.Cases.Lists, Clock: s.Cases.Clock}
 }

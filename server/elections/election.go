@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/caselist"
 	"gongzhi/internal/cases/dayplan"
 	"gongzhi/internal/elections"
 	"gongzhi/internal/elections/count"
@@ -42,7 +43,7 @@ type Counting interface {
 
 // ElectionRow is one community's election on the overview board.
 type ElectionRow struct {
-	Case    cases.CaseRow     `json:"case" doc:"the election's case, as lists of cases show it"`
+	Case    caselist.CaseRow  `json:"case" doc:"the election's case, as lists of cases show it"`
 	Day     string            `json:"day" doc:"election day; empty while it is not chosen"`
 	Left    int               `json:"left" doc:"days until the election day; negative once it has passed"`
 	NextDay string            `json:"next_day,omitempty" doc:"the announced day of a further ballot, until its result is confirmed"`
@@ -254,7 +255,7 @@ func (s *Service) getElection(ctx context.Context, in *rest.CasePath) (*rest.Rep
 			"%s不是居民委员会选举，请在「办件」中查看。", kase.Number)
 	}
 
-	cases, err := s.Cases.Rows(ctx, []record.Case{kase})
+	cases, err := s.caseList().Rows(ctx, []record.Case{kase})
 	if err != nil {
 		return nil, err
 	}

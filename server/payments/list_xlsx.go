@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"gongzhi/internal/access"
-	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/listexport"
 	"gongzhi/internal/payments"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
@@ -21,7 +21,7 @@ func (s *Service) exportPayments(ctx context.Context, q *PaymentQuery) (*rest.St
 	if err != nil {
 		return nil, err
 	}
-	if err := cases.CheckExportSize(len(rows)); err != nil {
+	if err := listexport.CheckExportSize(len(rows)); err != nil {
 		return nil, err
 	}
 

@@ -7,7 +7,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
-	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/listexport"
 	"gongzhi/internal/polls/ballot"
 	"gongzhi/internal/procedure/voting"
 	"gongzhi/internal/record"
@@ -32,7 +32,7 @@ type pollsExportInput struct {
 // ListXLSX exports all pages of the list of votes. It is made of the list's rows, so it shows nothing
 // that the list hides.
 func (h *Handlers) ListXLSX(ctx context.Context, in *pollsExportInput) (*rest.Stream, error) {
-	rows, err := cases.ReadAllForExport(func(after string, limit int) (record.Page[PollRow], error) {
+	rows, err := listexport.ReadAllForExport(func(after string, limit int) (record.Page[PollRow], error) {
 		return h.loadPollPage(ctx, in.PollQuery, after, limit)
 	}, func(p PollRow) string { return p.Number })
 	if err != nil {
@@ -60,7 +60,7 @@ func (h *Handlers) ListXLSX(ctx context.Context, in *pollsExportInput) (*rest.St
 			p.Title,
 			p.Estate,
 			p.UnitName,
-			cases.StreetOf(units, p.Unit),
+			listexport.StreetOf(units, p.Unit),
 			p.Rule,
 			stateTitles[p.State],
 			first,

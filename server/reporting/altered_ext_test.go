@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/caselist"
 	"gongzhi/internal/polls/votetest"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
@@ -38,7 +38,7 @@ func TestAnAuditorFindsAndCountsAMovedDeadline(t *testing.T) {
 		"altered=deadline_moved&altered_from=2026-09-22":                       0,
 		"altered=deadline_moved&altered_to=2026-09-20":                         0,
 	} {
-		var page record.Page[cases.CaseRow]
+		var page record.Page[caselist.CaseRow]
 		shows(w, "office", "/cases?"+query, &page)
 		require.Len(t, page.Items, want, query)
 	}

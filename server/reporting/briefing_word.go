@@ -10,7 +10,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
-	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/listexport"
 	"gongzhi/internal/document"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
@@ -119,7 +119,7 @@ func (s *Service) exportBriefing(ctx context.Context, in *BriefingQuery) (*rest.
 func (s *Service) listLateCases(ctx context.Context, area string) ([]paperCase, error) {
 	scope, units := access.From(ctx).Scope, access.From(ctx).Units()
 	f := record.CaseFilter{Focus: record.FocusLate, HeldBy: record.HeldByOwn, Area: area, Now: s.Clock.Now()}
-	found, err := cases.ReadAllForExport(func(after string, limit int) (record.Page[record.Case], error) {
+	found, err := listexport.ReadAllForExport(func(after string, limit int) (record.Page[record.Case], error) {
 		f.After, f.Limit = after, limit
 		return s.Reader.Cases(ctx, scope, f)
 	}, func(c record.Case) string { return c.Number })

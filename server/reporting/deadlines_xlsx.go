@@ -6,7 +6,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
-	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/listexport"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
 	"gongzhi/internal/spreadsheet"
@@ -31,7 +31,7 @@ var columnTitles = map[string]string{
 func (s *Service) dueTasksXLSX(ctx context.Context, in *boardExportInput) (*rest.Stream, error) {
 	filter, today := s.dueFilter(in.BoardFilter)
 	filter.Column, filter.Holder = in.Column, in.Holder
-	tasks, err := cases.ReadAllForExport(func(after string, limit int) (record.Page[record.Task], error) {
+	tasks, err := listexport.ReadAllForExport(func(after string, limit int) (record.Page[record.Task], error) {
 		filter.After, filter.Limit = after, limit
 		return s.Reader.DueTasks(ctx, access.From(ctx).Scope, filter)
 	}, func(t record.Task) string { return t.ID })
@@ -66,7 +66,7 @@ func (s *Service) dueTasksXLSX(ctx context.Context, in *boardExportInput) (*rest
 			t.KindName,
 			t.Title,
 			t.Holder.Title(),
-			cases.StreetOf(units, t.Holder.Unit),
+			listexport.StreetOf(units, t.Holder.Unit),
 			t.Day,
 			state,
 			map[string]string{"yellow": "黄牌", "red": "红牌"}[t.Card],
@@ -88,7 +88,7 @@ func (s *Service) dueTasksXLSX(ctx context.Context, in *boardExportInput) (*rest
 		Rows: [][]any{
 			{
 				fmt.Sprintf("%s 导出，共 %d 项待办。一次至多导出 %d 项。",
-					filter.Now.In(calendar.Zone).Format("2006-01-02 15:04"), len(tasks), cases.MaxExported),
+					filter.Now.In(calendar.Zone).Format("2006-01-02 15:04"), len(tasks), listexport.MaxExported),
 			},
 			{"期限：" + column},
 		},

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"gongzhi/internal/access"
-	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/caselist"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
@@ -28,7 +28,7 @@ type OverviewView struct {
 	Besides string              `json:"besides,omitempty" doc:"the procedures that are also counted outside the area, in words"`
 	Scope   string              `json:"scope" doc:"a description of whose tasks make a case late, stuck or due soon, in words"`
 	Total   OverviewCounts      `json:"total"`
-	Late    []cases.CaseRow     `json:"late" doc:"the first few late cases, the longest overdue first"`
+	Late    []caselist.CaseRow  `json:"late" doc:"the first few late cases, the longest overdue first"`
 	Causes  []OverviewCause     `json:"causes" doc:"the reasons why cases are stuck; a case can have several causes"`
 	Agenda  []record.AgendaLine `json:"agenda" doc:"the first few entries of the agenda"`
 	Topics  []OverviewTopic     `json:"topics"`
@@ -116,14 +116,14 @@ func (s *Service) getOverview(ctx context.Context, in *overviewInput) (*rest.Rep
 		return nil, err
 	}
 
-	if v.Late, err = s.Cases.Rows(ctx, o.Late); err != nil {
+	if v.Late, err = s.caseList().Rows(ctx, o.Late); err != nil {
 		return nil, err
 	}
 	own := record.CaseFilter{Area: in.Area, HeldBy: record.HeldByOwn, Now: v.Now}
-	if err := s.Cases.AddOwnSteps(ctx, v.Late, own); err != nil {
+	if err := s.caseList().AddOwnSteps(ctx, v.Late, own); err != nil {
 		return nil, err
 	}
-	v.Late = slicex.Map(v.Late, cases.CaseRow.WithOwnStep)
+	v.Late = slicex.Map(v.Late, caselist.CaseRow.WithOwnStep)
 
 	v.Agenda, v.Causes = o.Agenda, causesOf(o)
 	v.LateTasks = o.LateTasks
@@ -220,4 +220,8 @@ func countKind(p procedure.Procedure, o record.Overview) OverviewKind {
 		return slices.Index(order, a.Segment) - slices.Index(order, b.Segment)
 	})
 	return k
+}
+
+func (s *Service) caseList() caselist.Service {
+	return caselist.Service{Cases: s.Cases, Reader: s.Cases.Reader, Lists: s.Cases.Lists, Clock: s.Cases.Clock}
 }

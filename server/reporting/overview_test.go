@@ -10,6 +10,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/caselist"
+	"gongzhi/internal/cases/listexport"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/polls/consent"
 	"gongzhi/internal/polls/votetest"
@@ -77,7 +79,7 @@ func TestOverview(t *testing.T) {
 		"area=XW-01&focus=late": 0,
 		"open=true&kind=" + string(consent.Kind) + "&segment=" + url.QueryEscape("清册"): 1,
 	} {
-		var list record.Page[cases.CaseRow]
+		var list record.Page[caselist.CaseRow]
 		shows(w, "office", "/cases?"+query, &list)
 		require.Len(t, list.Items, want, query)
 	}
@@ -113,8 +115,8 @@ func TestAListSaysWhoseDelayItIs(t *testing.T) {
 		s.Task(storetest.StreetA, days)
 		w.AppendScript(s)
 	}
-	rowsOf := func(query string) []cases.CaseRow {
-		var list record.Page[cases.CaseRow]
+	rowsOf := func(query string) []caselist.CaseRow {
+		var list record.Page[caselist.CaseRow]
 		shows(w, "head", "/cases?kind=admission&"+query, &list)
 		return list.Items
 	}
@@ -267,7 +269,7 @@ func TestAnExportHasALimit(t *testing.T) {
 	t.Parallel()
 	read := func(n int) ([]int, error) {
 		next := 0
-		return cases.ReadAllForExport(func(_ string, limit int) (page record.Page[int], _ error) {
+		return listexport.ReadAllForExport(func(_ string, limit int) (page record.Page[int], _ error) {
 			page.Items = []int{0} // it has moved, and comes again
 			for ; next < n && len(page.Items) < limit; next++ {
 				page.Items = append(page.Items, next)
@@ -279,9 +281,9 @@ func TestAnExportHasALimit(t *testing.T) {
 		}, func(i int) string { return fmt.Sprint(i) })
 	}
 
-	all, err := read(cases.MaxExported)
+	all, err := read(listexport.MaxExported)
 	require.NoError(t, err)
-	require.Len(t, all, cases.MaxExported)
-	_, err = read(cases.MaxExported + 1)
+	require.Len(t, all, listexport.MaxExported)
+	_, err = read(listexport.MaxExported + 1)
 	require.ErrorContains(t, err, "单次导出上限（20000 行）")
 }

@@ -254,7 +254,8 @@ func (s *Service) listCaseObjections(
 func (s *Service) replyToObjections(
 	ctx context.Context, in *rest.CaseBody[ObjectionReply],
 ) (*rest.Reply[objections.CaseObjections], error) {
-	err := s.objectionService().ReplyToObjections(ctx, rest.CallOf(ctx), in.Number, in.Body.Nos, in.Body.Upheld, in.Body.Answer)
+	err := s.objectionService().
+		ReplyToObjections(ctx, rest.CallOf(ctx), in.Number, in.Body.Nos, in.Body.Upheld, in.Body.Answer)
 	if err != nil {
 		return nil, err
 	}

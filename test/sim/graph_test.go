@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/caselist"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 )
@@ -49,7 +49,7 @@ func TestTheGraphShowsWhereCasesStand(t *testing.T) {
 			return g
 		}
 		list := func(by *Actor, query string) int {
-			var page record.Page[cases.CaseRow]
+			var page record.Page[caselist.CaseRow]
 			by.Get("/cases?kind=admission&" + query).Into(&page)
 			return len(page.Items)
 		}

@@ -76,13 +76,18 @@ var areas = []area{
 		layers: [][]string{
 			{
 				"internal/cases/*.go",
+				"internal/cases/caselist/*.go",
 				"internal/cases/corrections/*.go",
 				"internal/cases/dayplan/*.go",
 				"internal/cases/debts/*.go",
 				"internal/cases/documents/*.go",
 				"internal/cases/duties/*.go",
+				"internal/cases/flowchart/*.go",
+				"internal/cases/formdiff/*.go",
+				"internal/cases/history/*.go",
 				"internal/cases/meetings/*.go",
 				"internal/cases/nextstep/*.go",
+				"internal/cases/noticestate/*.go",
 				"internal/cases/objections/*.go",
 				"internal/cases/payouts/*.go",
 				"internal/cases/preparations/*.go",

@@ -82,7 +82,10 @@ func newPassedCase(p procedure.Procedure, state procedure.CaseState) (a assessme
 
 	titles, _ := p.Fields()
 	for _, field := range slices.Sorted(maps.Keys(titles)) {
-		e, isTyped := slicex.Find(a.casePast.Entries, func(e cases.Entry) bool { return p.IsEnteredAt(e.Task.Stage, field) })
+		e, isTyped := slicex.Find(
+			a.casePast.Entries,
+			func(e cases.Entry) bool { return p.IsEnteredAt(e.Task.Stage, field) },
+		)
 		if isTyped {
 			slips = append(slips, slip{field: field, entry: e})
 		}

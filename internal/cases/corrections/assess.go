@@ -187,7 +187,9 @@ func (s *Service) assess(
 	if currentAssessment.Erratum, err = currentAssessment.writeErratum(); err != nil {
 		return impact{}, err
 	}
-	currentAssessment.Correction.Entries = append(currentAssessment.affectedEntries(), currentAssessment.Correction.Entries...)
+	currentAssessment.Correction.Entries = append(
+		currentAssessment.affectedEntries(),
+		currentAssessment.Correction.Entries...)
 	currentAssessment.Monetary = slices.ContainsFunc(
 		slices.Concat(currentAssessment.Proc.Amounts, currentAssessment.Proc.Payees), currentAssessment.changes,
 	)

@@ -81,7 +81,9 @@ func (s *Service) prepareCorrection(ctx context.Context, number string, in Corre
 	if a.Input.FormAttachments, err = s.core.NewFormAttachments(ctx, loaded.Proc, number, impact.form); err != nil {
 		return a, err
 	}
-	needs := cases.Action{ActionView: cases.ActionView{Label: procedure.ActCorrect.Title(), Needs: cases.Needs{Opinion: true}}}
+	needs := cases.Action{
+		ActionView: cases.ActionView{Label: procedure.ActCorrect.Title(), Needs: cases.Needs{Opinion: true}},
+	}
 	return a, s.core.ValidateInput(ctx, needs, a.Input, number)
 }
 
@@ -138,7 +140,10 @@ func (s *Service) assessValuesRequest(ctx context.Context, past casePast, in Cor
 		return impact{}, err
 	}
 
-	wanted, outOfBounds, err := past.Proc.WithValues(past.Form, cases.RestoreNames(past.Form, in.Values, past.Withheld.Names))
+	wanted, outOfBounds, err := past.Proc.WithValues(
+		past.Form,
+		cases.RestoreNames(past.Form, in.Values, past.Withheld.Names),
+	)
 	if err != nil {
 		return impact{}, err
 	}
@@ -288,7 +293,11 @@ func (s *Service) reassess(
 }
 
 // WithdrawCorrection withdraws the correction that waits for its confirmation.
-func (s *Service) WithdrawCorrection(ctx context.Context, call idempotency.Call, number string) (*cases.ActionResult, error) {
+func (s *Service) WithdrawCorrection(
+	ctx context.Context,
+	call idempotency.Call,
+	number string,
+) (*cases.ActionResult, error) {
 	loaded, err := s.core.LoadForReading(ctx, number)
 	if err != nil {
 		return nil, err

@@ -12,7 +12,7 @@ import (
 	"gongzhi/internal/record"
 )
 
-// A user who answers a task may state that the step really took place on an earlier day (see answer_day.go). This
+// A user who answers a task may state that the step really took place on an earlier day (cases.HappenedInput). This
 // file lets that day be corrected if it was wrong or missed.
 
 // CorrectableDay is the earlier day that an answer has named, with the days to which it can be corrected.

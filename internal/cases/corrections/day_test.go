@@ -147,9 +147,12 @@ func TestTheSuperiorIsToldOfACorrectedDayThatMakesAnAnswerTimely(t *testing.T) {
 		confirmers []procedure.Confirmer
 		copies     int
 	}{
-		"it becomes timely":     {typed: "2026-10-13", copies: 1},
-		"it stays late":         {typed: "2026-10-15"},
-		"he confirms it anyway": {typed: "2026-10-13", confirmers: []procedure.Confirmer{{Holder: casestest.StreetHead()}}},
+		"it becomes timely": {typed: "2026-10-13", copies: 1},
+		"it stays late":     {typed: "2026-10-15"},
+		"he confirms it anyway": {
+			typed:      "2026-10-13",
+			confirmers: []procedure.Confirmer{{Holder: casestest.StreetHead()}},
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w, s := newWorkplace(), newSample()

@@ -344,7 +344,13 @@ func TestWhichCorrectionsAreRefused(t *testing.T) {
 			change:  needsPaper,
 			want:    "attachment.required",
 		},
-		{name: "it passes with that paper", user: "sun", request: withPaper, change: needsPaper, want: casestest.Accepted},
+		{
+			name:    "it passes with that paper",
+			user:    "sun",
+			request: withPaper,
+			change:  needsPaper,
+			want:    casestest.Accepted,
+		},
 		{
 			name:    "a case has one pending correction at most",
 			user:    "sun",

@@ -81,7 +81,8 @@ type Core interface {
 	) (*cases.ActionResult, error)
 	SeatingOfConfirmers(loaded cases.Loaded, by procedure.Actor) procedure.Seating
 	StoreAndDeliver(
-		ctx context.Context, call idempotency.Call, kase record.Case, t *record.Task, c procedure.Command, w cases.Input,
+		ctx context.Context, call idempotency.Call, kase record.Case, t *record.Task, c procedure.Command,
+		w cases.Input,
 	) (*cases.ActionResult, error)
 	ValidateInput(ctx context.Context, action cases.Action, entered cases.Input, number string) error
 }

@@ -47,7 +47,11 @@ func (p casePast) slipTitle(s slip) string {
 // differs. Each slip names the entry that brought the mistake. findSlips refuses a value that nobody has entered, and
 // names the remedy if the field is past its point of no return (procedure.Final). An empty field was omitted by every
 // entry that could have filled it in. Its slip names the first of these that isOwn accepts, or else the first.
-func (p casePast) findSlips(wanted json.RawMessage, opinions []RightOpinion, isOwn func(cases.Entry) bool) ([]slip, error) {
+func (p casePast) findSlips(
+	wanted json.RawMessage,
+	opinions []RightOpinion,
+	isOwn func(cases.Entry) bool,
+) ([]slip, error) {
 	slips, err := p.findOpinionSlips(opinions)
 	if err != nil {
 		return nil, err

@@ -38,12 +38,18 @@ func TestWhichFieldsAreOfferedForCorrection(t *testing.T) {
 	})
 	rule.gives("amount payee", "the entry that has written a value owns it", func(s *sample) {
 		s.stage.EditsForm, s.stage.Writes = true, []string{"amount"}
-		s.casePast.Entries = append(s.casePast.Entries, cases.Entry{Event: procedure.Event{Seq: 2, Fields: s.casePast.Form}, Task: *s.task})
+		s.casePast.Entries = append(
+			s.casePast.Entries,
+			cases.Entry{Event: procedure.Event{Seq: 2, Fields: s.casePast.Form}, Task: *s.task},
+		)
 	})
 	rule.gives("payee", "not one that a later stage will ask", stageAsks("amount"))
 	rule.gives("payee amount:"+procedure.StreetOffice.Title(), "in the order of the entries", stageAsks("amount"),
 		func(s *sample) {
-			s.casePast.Entries = append(s.casePast.Entries, cases.Entry{Event: procedure.Event{Seq: 2, Fields: s.casePast.Form}, Task: *s.task})
+			s.casePast.Entries = append(
+				s.casePast.Entries,
+				cases.Entry{Event: procedure.Event{Seq: 2, Fields: s.casePast.Form}, Task: *s.task},
+			)
 		})
 }
 

@@ -16,7 +16,12 @@ func TestWhoMayDoADuty(t *testing.T) {
 	t.Parallel()
 	user := func(id, unit string, role procedure.Role) *access.Principal {
 		post := record.Post{Unit: unit, Role: role}
-		return &access.Principal{User: record.User{ID: id}, Active: post, Posts: []record.Post{post}, District: "district"}
+		return &access.Principal{
+			User:     record.User{ID: id},
+			Active:   post,
+			Posts:    []record.Post{post},
+			District: "district",
+		}
 	}
 	li := user("li", "street", procedure.StreetOffice)
 	deputy := func(kinds ...procedure.Kind) *access.Principal {

@@ -88,7 +88,11 @@ func (s Service) readRework(
 
 // listReconsidered returns the review stages of the confirmers who have answered Reconsider in events. The stored
 // Rework does not include these stages.
-func listReconsidered(loaded cases.Loaded, confirmers []procedure.Confirmer, events []procedure.Event) (stages []string) {
+func listReconsidered(
+	loaded cases.Loaded,
+	confirmers []procedure.Confirmer,
+	events []procedure.Event,
+) (stages []string) {
 	for _, e := range events {
 		t := loaded.FindTask(cases.AnsweredTask(e))
 		i := slices.IndexFunc(confirmers, func(c procedure.Confirmer) bool { return t.WasOpenedFor(c.Holder) })

@@ -60,7 +60,12 @@ func TestADecisionChangesNeitherTheOrderOfASetNorWhatItFillsIn(t *testing.T) {
 	now := decodeFields([]byte(`{"places":["乙","甲"],"reports":"final","fen":100}`))
 	require.Equal(t, []string{"fen"}, comparer.listReplacedFields(record.FormVersion{Stage: "decision"}, was, now))
 
-	replaced := comparer.DescribeReplacement(ReadLayout(form.Schema, form.UI), "places", was["places"], []byte(`["丙","甲"]`))
+	replaced := comparer.DescribeReplacement(
+		ReadLayout(form.Schema, form.UI),
+		"places",
+		was["places"],
+		[]byte(`["丙","甲"]`),
+	)
 	want := procedure.ChangedValue{Field: "places", Title: "涉及社区", Was: "乙", Now: "丙（保留 甲）"}
 	require.Equal(t, []procedure.ChangedValue{want}, replaced)
 }

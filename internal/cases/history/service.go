@@ -43,7 +43,8 @@ type Cases interface {
 	HidesHashes(ctx context.Context, loaded cases.Loaded, hidden []string) (bool, error)
 	ListFormChanges(ctx context.Context, loaded cases.Loaded, filing cases.FilingView) ([]cases.FormChange, error)
 	LoadBrief(
-		ctx context.Context, loaded cases.Loaded, filing cases.FilingView, stage string, set procedure.Set, events []procedure.Event,
+		ctx context.Context, loaded cases.Loaded, filing cases.FilingView, stage string, set procedure.Set,
+		events []procedure.Event,
 	) (b hook.Brief, err error)
 	LoadCurrent(ctx context.Context, number string) (cases.Loaded, error)
 	LoadForReading(ctx context.Context, number string) (cases.Loaded, error)

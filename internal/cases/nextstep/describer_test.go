@@ -36,7 +36,11 @@ func TestAnAnswerThatNamesNoStageTakesItsNextStepFromTheGraph(t *testing.T) {
 	agree := procedure.Option{Answer: procedure.Agree, Label: "同意", Effect: procedure.Forward}
 	require.Equal(t, "下一步：发放（街道社区办）。", describer.Describe(agree, task))
 	require.Equal(t, "同意，转入发放", describer.NameConsequence(agree, task))
-	require.Equal(t, "不同意，结束办件", describer.NameConsequence(procedure.Option{Answer: procedure.Object, Label: "不同意"}, task))
+	require.Equal(
+		t,
+		"不同意，结束办件",
+		describer.NameConsequence(procedure.Option{Answer: procedure.Object, Label: "不同意"}, task),
+	)
 	require.Empty(t, describer.NameConsequence(agree, record.Task{Stage: "review", Sign: procedure.All}),
 		"one of several decides nothing alone")
 

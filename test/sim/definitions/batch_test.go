@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/caselist"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
@@ -101,7 +102,7 @@ func TestBatch_AllowancesAreApprovedAndPaidWithOneDayAndOneVoucher(t *testing.T)
 			require.Equal(t, c.Number, files[0].Case)
 		}
 
-		var list record.Page[cases.CaseRow]
+		var list record.Page[caselist.CaseRow]
 		var detail cases.CaseDetail
 		payer.Get("/cases?text=" + filed[0].Number).Into(&list)
 		payer.Get("/cases/" + filed[0].Number).Into(&detail)

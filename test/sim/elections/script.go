@@ -155,7 +155,10 @@ func (e *ScriptedElection) states(keys ...string) []string {
 func (e *ScriptedElection) marks(keys []string, read func(dayplan.DayMark) string) (values []string) {
 	line := e.Board().Line
 	for _, key := range keys {
-		values = append(values, read(line[slices.IndexFunc(line, func(m dayplan.DayMark) bool { return m.Key == key })]))
+		values = append(
+			values,
+			read(line[slices.IndexFunc(line, func(m dayplan.DayMark) bool { return m.Key == key })]),
+		)
 	}
 	return values
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/caselist"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/test/sim"
@@ -39,9 +40,9 @@ func TestAPurchaseWaitsForItsSuppliers(t *testing.T) {
 		require.Equal(t, []string{procedure.Time, "响应截止"}, []string{wait.AwaitedParty, wait.For})
 		require.Equal(t, &procedure.AwaitedParty{Who: "供应商", Does: "提交响应文件"}, wait.Party)
 
-		var list record.Page[cases.CaseRow]
+		var list record.Page[caselist.CaseRow]
 		s.Clerk().Get("/cases").Into(&list)
-		row := list.Items[slices.IndexFunc(list.Items, func(c cases.CaseRow) bool { return c.Number == s.C.Number })]
+		row := list.Items[slices.IndexFunc(list.Items, func(c caselist.CaseRow) bool { return c.Number == s.C.Number })]
 		require.Equal(t, []string{"供应商", "提交响应文件"}, []string{row.NextWho, row.NextTitle})
 
 		var desk record.Page[cases.TaskRow]

@@ -80,7 +80,10 @@ func TestCancellationTellsOfOffersAndDeposits(t *testing.T) {
 			require.Equal(t, s.W.Today(), end.Day)
 			require.Equal(t, s.C.Case.Result, end.Title)
 			require.Equal(t, reminded > 0, strings.Contains(end.Risk, "保证金"))
-			require.False(t, slices.ContainsFunc(days.Line, func(m dayplan.DayMark) bool { return m.Stage == "signed" }))
+			require.False(
+				t,
+				slices.ContainsFunc(days.Line, func(m dayplan.DayMark) bool { return m.Stage == "signed" }),
+			)
 			sim.RequireWords(t, s.Public(""), "终止公告")
 		}
 		s.announce(nil)

@@ -1,4 +1,5 @@
-package cases
+// Package listexport reads a whole list for its export, up to a limit of rows. Begin with [ReadAllForExport].
+package listexport
 
 import (
 	"gongzhi/internal/procedure"

@@ -1,10 +1,11 @@
-package cases
+package caselist
 
 import (
 	"context"
 	"time"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/cases"
 	"gongzhi/internal/procedure/wording"
 	"gongzhi/internal/record"
 )
@@ -42,7 +43,7 @@ func (r CaseRow) WithOwnStep() CaseRow {
 
 // AddOwnSteps sets Own, Late and LateElsewhere of the rows of a list that f has selected. Without f.HeldBy it looks
 // only at the cases that are overdue.
-func (s *Service) AddOwnSteps(ctx context.Context, rows []CaseRow, f record.CaseFilter) error {
+func (s Service) AddOwnSteps(ctx context.Context, rows []CaseRow, f record.CaseFilter) error {
 	var numbers []string
 	for _, row := range rows {
 		if row.OpenTasks > 0 && (f.HeldBy != "" || row.IsOverdue(f.Now)) {
@@ -79,7 +80,7 @@ func (s *Service) AddOwnSteps(ctx context.Context, rows []CaseRow, f record.Case
 				NextWho:   t.Holder.Title(),
 				NextDue:   t.Due,
 				NextDay:   t.Day,
-				Left:      FormatTimeLeft(s.TaskLeft(*t, cal), t.Card),
+				Left:      cases.FormatTimeLeft(s.Cases.TaskLeft(*t, cal), t.Card),
 				Card:      t.Card,
 				Paused:    t.Paused,
 			}

@@ -345,7 +345,7 @@ func TestFalseNamesAreFound(t *testing.T) {
 		"[x](api.md#errors)":                                "[x](api.md#mistakes)",
 		"[x](handbook/backup.md)":                           "[x](handbook/restore.md)",
 		"`server/routes.go`":                                "`server/roads.go`",
-		"`procedure/<kind>/form.json`":                      "`procedure/<kind>/shape.json`",
+		"`internal/*/<kind>/form.json`":                     "`internal/*/<kind>/shape.json`",
 		"```sh\ndeploy/new-secrets\n```":                    "```sh\ndeploy/old-secrets\n```",
 		"`procedure.Stage`":                                 "`procedure.Platform`",
 		"`Stage.Writes`":                                    "`Stage.Decide`",

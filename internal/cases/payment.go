@@ -11,7 +11,6 @@ import (
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/record"
-	"gongzhi/internal/slicex"
 )
 
 // This file guards the tasks in which a payment is recorded. The payer is shown who has approved which amount, and is

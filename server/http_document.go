@@ -85,7 +85,12 @@ var pinnedNames = map[string]string{
 	"ProcedureStageAnswer": "ProcedureBears",
 	"RemedyAction":         "RemedyOffer",
 	"ResidentSupplement":   "ResidentCorrection",
-	"EarlierSheet":         "FormerSheet",
+	"EarlierPaper":         "FormerSheet",
+	"PaperBallot":          "Sheet",
+	"PagePaperBallot":      "PageSheet",
+	"PaperCounts":          "SheetCounts",
+	"BidScoreSheet":        "BidSheet",
+	"IndicatorScorecard":   "IndicatorSheet",
 }
 
 // schemaName returns the OpenAPI name of a type: its Go name after the prefix that prefixes has for its package

@@ -243,7 +243,7 @@ func (a *Activities) countAndSaveResult(ctx context.Context, number string) (bal
 	if err != nil {
 		return ballot.Tally{}, err
 	}
-	sheets, err := a.Store.SheetCounts(ctx, number)
+	sheets, err := a.Store.PaperCounts(ctx, number)
 	if err != nil {
 		return ballot.Tally{}, err
 	}

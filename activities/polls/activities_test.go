@@ -24,8 +24,8 @@ type kept struct {
 	finished   bool
 }
 
-func (k *kept) SheetCounts(context.Context, string) (ballot.SheetCounts, error) {
-	return ballot.SheetCounts{}, nil
+func (k *kept) PaperCounts(context.Context, string) (ballot.PaperCounts, error) {
+	return ballot.PaperCounts{}, nil
 }
 
 func (k *kept) LastCheckpoints(context.Context, string, int) ([]ballot.Checkpoint, error) {

@@ -19,8 +19,8 @@ type Criterion struct {
 	Objective bool `json:"objective,omitempty"`
 }
 
-// Sheet is the score sheet (评分表) with the marks that one member of the committee has given one supplier.
-type Sheet struct {
+// ScoreSheet is the score sheet (评分表) with the marks that one member of the committee has given one supplier.
+type ScoreSheet struct {
 	Expert string `json:"expert"`
 	Bidder string `json:"bidder"`
 	Marks  string `json:"marks"` // the marks in the order of the criteria: 38 20.5

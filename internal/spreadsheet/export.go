@@ -11,8 +11,8 @@ import (
 // yuan.
 func Yuan(fen int64) any { return float64(fen) / 100 }
 
-// Sheet is one sheet of an exported workbook.
-type Sheet struct {
+// Worksheet is one sheet of an exported workbook.
+type Worksheet struct {
 	Name  string
 	Heads []any
 	Rows  [][]any
@@ -23,11 +23,11 @@ type Sheet struct {
 
 // WithCaveat returns sheets and a last sheet with a caveat about their content, unless that is empty. Every printed
 // page refers to this sheet.
-func WithCaveat(sheets []Sheet, caveat string) []Sheet {
+func WithCaveat(sheets []Worksheet, caveat string) []Worksheet {
 	if caveat == "" {
 		return sheets
 	}
-	return append(sheets, Sheet{
+	return append(sheets, Worksheet{
 		Name:     caveatSheet,
 		Heads:    []any{caveatSheet},
 		Rows:     [][]any{{caveat}},
@@ -42,10 +42,10 @@ const numberWidth = 9
 
 // Workbook returns the sheets as .xlsx, set up for printing under title. Texts stay text, except in the columns whose
 // headings are among dateHeads: there a day or a time becomes a date cell that shows the same characters.
-func Workbook(title string, sheets []Sheet, dateHeads ...string) ([]byte, error) {
+func Workbook(title string, sheets []Worksheet, dateHeads ...string) ([]byte, error) {
 	bold := &excelize.Style{NumFmt: textFormat, Font: &excelize.Font{Bold: true}, Alignment: wrapAlignment()}
 	wrapped := &excelize.Style{Alignment: wrapAlignment()} // on paper, the next cell would cut a long text off
-	if slices.ContainsFunc(sheets, func(s Sheet) bool { return s.isCaveat }) {
+	if slices.ContainsFunc(sheets, func(s Worksheet) bool { return s.isCaveat }) {
 		title += "（另见「" + caveatSheet + "」）"
 	}
 

@@ -61,7 +61,7 @@ func homesFile(t *testing.T, name string, count int) []byte {
 		rows = append(rows, slicex.Map(strings.Split(line, ","), func(cell string) any { return cell }))
 	}
 
-	content, err := spreadsheet.Workbook("清册", []spreadsheet.Sheet{{Name: "清册", Heads: rows[0], Rows: rows[1:]}})
+	content, err := spreadsheet.Workbook("清册", []spreadsheet.Worksheet{{Name: "清册", Heads: rows[0], Rows: rows[1:]}})
 	require.NoError(t, err)
 	return content
 }

@@ -49,12 +49,12 @@ func TestAWideSheetIsPrintedOnSeveralPagesWithItsFirstColumn(t *testing.T) {
 		10: {2, "'表'!$A:$A,'表'!$1:$1"},
 		18: {3, "'表'!$A:$A,'表'!$1:$1"},
 	} {
-		sheet := spreadsheet.Sheet{
+		sheet := spreadsheet.Worksheet{
 			Name:  "表",
 			Heads: slices.Repeat([]any{"栏目"}, columns),
 			Texts: slices.Repeat([]float64{20}, columns),
 		}
-		content, err := spreadsheet.Workbook("列表", []spreadsheet.Sheet{sheet})
+		content, err := spreadsheet.Workbook("列表", []spreadsheet.Worksheet{sheet})
 		require.NoError(t, err)
 		book := filetest.OpenWorkbook(t, content)
 		layout, err := book.GetPageLayout("表")
@@ -72,11 +72,11 @@ func TestAnExportHasDatesOnlyInItsDateColumnsAndNoFormula(t *testing.T) {
 		{"-1", "2026-10-12 23:59:59"},
 		{"007", "待定"},
 	}
-	sheet := spreadsheet.Sheet{Name: "表", Heads: []any{"标题", "时间"}}
+	sheet := spreadsheet.Worksheet{Name: "表", Heads: []any{"标题", "时间"}}
 	for _, row := range shown[1:] {
 		sheet.Rows = append(sheet.Rows, []any{row[0], row[1]})
 	}
-	content, err := spreadsheet.Workbook("列表", []spreadsheet.Sheet{sheet}, "时间")
+	content, err := spreadsheet.Workbook("列表", []spreadsheet.Worksheet{sheet}, "时间")
 	require.NoError(t, err)
 	book := filetest.OpenWorkbook(t, content)
 	require.Equal(t, shown, filetest.Rows(t, book, "表"))

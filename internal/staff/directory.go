@@ -382,7 +382,7 @@ func (d *directory) writeWorkbook(rows []*entry, withReasons bool) ([]byte, erro
 		return nil, nil
 	}
 
-	sheet := spreadsheet.Sheet{
+	sheet := spreadsheet.Worksheet{
 		Name:  "人员表",
 		Heads: []any{"单位", "单位代码", "姓名", "账号", "岗位", HeadPhone, HeadMail, HeadWorkplace},
 		Texts: []float64{20, 12, 12, 18, 18, 16, 26, 22},
@@ -404,5 +404,5 @@ func (d *directory) writeWorkbook(rows []*entry, withReasons bool) ([]byte, erro
 		sheet.Rows = append(sheet.Rows, row[:len(sheet.Heads)])
 	}
 
-	return spreadsheet.Workbook("人员表", []spreadsheet.Sheet{sheet})
+	return spreadsheet.Workbook("人员表", []spreadsheet.Worksheet{sheet})
 }

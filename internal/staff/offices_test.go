@@ -280,7 +280,7 @@ func TestUnitsAsOfficesWriteThem(t *testing.T) {
 func TestASheetOrATitleNamesTheStreet(t *testing.T) {
 	t.Parallel()
 	heads := []any{"社区", "姓名", "职务"}
-	book, err := spreadsheet.Workbook("人员", []spreadsheet.Sheet{
+	book, err := spreadsheet.Workbook("人员", []spreadsheet.Worksheet{
 		{Name: "东湖街道", Heads: heads, Rows: [][]any{{"街道机关", "陈一", "主任"}, {"新华社区", "林二", "主任"}}},
 		{Name: "西岭街道", Heads: heads, Rows: [][]any{{"新华社区", "周三", "主任"}}},
 	})
@@ -327,7 +327,7 @@ func TestWhatATableDoesNotSayOfAUnitIsAsked(t *testing.T) {
 
 func TestAColumnForEachTitleGivesARowForEachName(t *testing.T) {
 	t.Parallel()
-	book, err := spreadsheet.Workbook("人员", []spreadsheet.Sheet{{
+	book, err := spreadsheet.Workbook("人员", []spreadsheet.Worksheet{{
 		Name:  "东湖街道",
 		Heads: []any{"社区", "书记", "电话", "主任姓名", "主任电话"},
 		Rows:  [][]any{{"新华社区", "陈一", 13900000001, "林二", 13900000002}, {"柳岸社区", "", "", "周三", 13900000003}},

@@ -318,23 +318,23 @@ func testIndicatorSheet(t *testing.T, b storetest.Bundle) {
 	district := record.Unit{Code: "XW", Name: "示例区", Path: "/T/XW/"}
 	for version := range int64(2) {
 		errs := storetest.Race(4, func(i int) error {
-			sheet, err := b.IndicatorSheet(ctx, "XW")
+			sheet, err := b.Scorecard(ctx, "XW")
 			if err != nil {
 				return err
 			}
 			sheet.Version, sheet.Systems[0].Indicators[0].Weight = version, 50+i
-			return b.SaveIndicatorSheet(ctx, district, sheet, nil)
+			return b.SaveScorecard(ctx, district, sheet, nil)
 		})
 		winners := storetest.Winners(t, errs, indicators.CodeMoved)
 		require.Len(t, winners, 1)
-		sheet, err := b.IndicatorSheet(ctx, "XW")
+		sheet, err := b.Scorecard(ctx, "XW")
 		require.NoError(t, err)
 		require.Equal(t, version+1, sheet.Version)
 		require.EqualValues(t, 50+winners[0], sheet.Systems[0].Indicators[0].Weight)
 	}
 
 	require.Len(t, storetest.Dump(t, b, "deeds"), 2)
-	other, err := b.IndicatorSheet(ctx, "LH")
+	other, err := b.Scorecard(ctx, "LH")
 	require.NoError(t, err)
 	require.Equal(t, indicators.Default("LH"), other)
 }

@@ -129,8 +129,8 @@ func abridgeCases(d record.AuditEntry) record.AuditEntry {
 
 // listAbridgedCases returns the sheet with all cases of the exports that abridgeCases shortens. It has no rows if there
 // is no such export.
-func listAbridgedCases(entries []record.AuditEntry) spreadsheet.Sheet {
-	sheet := spreadsheet.Sheet{Name: "导出的办件", Texts: []float64{8, 120}, Heads: []any{"序号", "办件编号"}}
+func listAbridgedCases(entries []record.AuditEntry) spreadsheet.Worksheet {
+	sheet := spreadsheet.Worksheet{Name: "导出的办件", Texts: []float64{8, 120}, Heads: []any{"序号", "办件编号"}}
 	for _, d := range entries {
 		numbers := d.ExportedCases()
 		if len(numbers) <= maxListedCases {
@@ -166,7 +166,7 @@ func (s *Service) exportAuditLog(ctx context.Context, in *auditExportInput) (*re
 		return nil, procedure.Invalidf("deeds.many", "记录超过 %d 条，请按日期分批下载。", maxExported)
 	}
 
-	lines := spreadsheet.Sheet{
+	lines := spreadsheet.Worksheet{
 		Name:  "操作日志",
 		Texts: []float64{8, 20, 14, 26, 16, 10, 24, 18, 18, 50},
 		Heads: []any{
@@ -192,7 +192,7 @@ func (s *Service) exportAuditLog(ctx context.Context, in *auditExportInput) (*re
 		})
 	}
 
-	sheets := []spreadsheet.Sheet{lines}
+	sheets := []spreadsheet.Worksheet{lines}
 	if abridged := listAbridgedCases(page.Items); len(abridged.Rows) > 0 {
 		sheets = append(sheets, abridged)
 	}

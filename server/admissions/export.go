@@ -23,7 +23,7 @@ func (s *Service) exportLedger(ctx context.Context, in *BurdenQuery) (*rest.Stre
 
 	units := access.From(ctx).Units()
 	title := fmt.Sprintf("%d 年减负台账", view.Year)
-	sheets := []spreadsheet.Sheet{
+	sheets := []spreadsheet.Worksheet{
 		communitySheet(view),
 		departmentSheet(view),
 		caseSheet(describeCases(counted.entries, units)),
@@ -59,8 +59,8 @@ func withWidths(leading ...float64) []float64 {
 	return append(leading, 9, 9, 9, 9, 11, 14, 14, 14)
 }
 
-func communitySheet(view BurdenView) spreadsheet.Sheet {
-	sheet := spreadsheet.Sheet{Name: "按社区", Heads: withHeads("街道", "社区"), Texts: withWidths(20, 18)}
+func communitySheet(view BurdenView) spreadsheet.Worksheet {
+	sheet := spreadsheet.Worksheet{Name: "按社区", Heads: withHeads("街道", "社区"), Texts: withWidths(20, 18)}
 	for _, row := range view.Communities {
 		sheet.Rows = append(sheet.Rows, withCells(row.Figures, row.Street, row.Name))
 	}
@@ -68,8 +68,8 @@ func communitySheet(view BurdenView) spreadsheet.Sheet {
 	return sheet
 }
 
-func departmentSheet(view BurdenView) spreadsheet.Sheet {
-	sheet := spreadsheet.Sheet{Name: "按部门", Heads: withHeads("部门"), Texts: withWidths(24)}
+func departmentSheet(view BurdenView) spreadsheet.Worksheet {
+	sheet := spreadsheet.Worksheet{Name: "按部门", Heads: withHeads("部门"), Texts: withWidths(24)}
 	for _, row := range view.Departments {
 		sheet.Rows = append(sheet.Rows, withCells(row.Figures, row.Name))
 	}
@@ -77,8 +77,8 @@ func departmentSheet(view BurdenView) spreadsheet.Sheet {
 	return sheet
 }
 
-func caseSheet(list []BurdenCase) spreadsheet.Sheet {
-	sheet := spreadsheet.Sheet{
+func caseSheet(list []BurdenCase) spreadsheet.Worksheet {
+	sheet := spreadsheet.Worksheet{
 		Name:  "事项明细",
 		Heads: withHeads("编号", "事项", "部门", "状态", "开始日期", "结束日期"),
 		Texts: withWidths(18, 30, 18, 12, 12, 12),
@@ -90,8 +90,8 @@ func caseSheet(list []BurdenCase) spreadsheet.Sheet {
 	return sheet
 }
 
-func noteSheet(title string, view BurdenView) spreadsheet.Sheet {
-	sheet := spreadsheet.Sheet{
+func noteSheet(title string, view BurdenView) spreadsheet.Worksheet {
+	sheet := spreadsheet.Worksheet{
 		Name:  "说明",
 		Heads: []any{title},
 		Texts: []float64{110},

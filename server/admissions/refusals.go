@@ -108,8 +108,8 @@ const (
 	setAsideHead = "已被撤销（件）"
 )
 
-func assignerSheet(view BurdenRefusalsView) spreadsheet.Sheet {
-	sheet := spreadsheet.Sheet{
+func assignerSheet(view BurdenRefusalsView) spreadsheet.Worksheet {
+	sheet := spreadsheet.Worksheet{
 		Name:  "社区拒绝",
 		Heads: []any{"布置单位", inForceHead, setAsideHead},
 		Texts: []float64{24, 16, 16},
@@ -121,8 +121,8 @@ func assignerSheet(view BurdenRefusalsView) spreadsheet.Sheet {
 	return sheet
 }
 
-func refusalSheet(refusals []*burden.Refusal, units record.Tree) spreadsheet.Sheet {
-	sheet := spreadsheet.Sheet{
+func refusalSheet(refusals []*burden.Refusal, units record.Tree) spreadsheet.Worksheet {
+	sheet := spreadsheet.Worksheet{
 		Name: "拒绝明细",
 		Heads: []any{
 			"编号", "事项", "街道", "社区", "布置单位", "布置日期", "拒绝日期", "拒绝理由", "布置单位答复", "异议理由", "准入办处理",

@@ -66,7 +66,7 @@ func (s *Service) casesXLSX(ctx context.Context, in *casesExportInput) (*rest.St
 		return p.Kind, p
 	})
 
-	sheet := spreadsheet.Sheet{
+	sheet := spreadsheet.Worksheet{
 		Name:  "办件",
 		Texts: []float64{18, 40, 16, 10, 12, 16, 28, 12, 16, 22, 18, 12, 17, 17, 40, 10, 60, 16},
 		Heads: []any{
@@ -115,7 +115,7 @@ func (s *Service) casesXLSX(ctx context.Context, in *casesExportInput) (*rest.St
 		}
 	}
 
-	about := spreadsheet.Sheet{
+	about := spreadsheet.Worksheet{
 		Name:  "说明",
 		Heads: []any{"办件列表"},
 		Texts: []float64{80},
@@ -156,7 +156,7 @@ func (s *Service) casesXLSX(ctx context.Context, in *casesExportInput) (*rest.St
 		title += " " + focus
 	}
 
-	file, err := rest.Workbook(ctx, title, []spreadsheet.Sheet{sheet, about}, dateHeads...)
+	file, err := rest.Workbook(ctx, title, []spreadsheet.Worksheet{sheet, about}, dateHeads...)
 	if err != nil {
 		return nil, err
 	}
@@ -171,7 +171,7 @@ func (s *Service) casesXLSX(ctx context.Context, in *casesExportInput) (*rest.St
 }
 
 // addIrregularColumn adds to the sheet of some cases a last column with their irregular findings.
-func (s *Service) addIrregularColumn(ctx context.Context, sheet *spreadsheet.Sheet, rows []caselist.CaseRow) error {
+func (s *Service) addIrregularColumn(ctx context.Context, sheet *spreadsheet.Worksheet, rows []caselist.CaseRow) error {
 	if err := s.caseList().AddIrregularities(ctx, rows); err != nil {
 		return err
 	}

@@ -30,7 +30,7 @@ const (
 // cases. The columns are those of kind, today's procedure, whatever the cases have filled in, so that the exports of
 // two months can be pasted together. It returns the headings of the columns that hold days.
 func (s *Service) addFieldColumns(
-	ctx context.Context, sheet *spreadsheet.Sheet, kind procedure.Procedure, list []record.Case,
+	ctx context.Context, sheet *spreadsheet.Worksheet, kind procedure.Procedure, list []record.Case,
 ) (dayHeads []string, err error) {
 	units := access.From(ctx).Units()
 	fields := formtable.New(func(code string) string { return cmp.Or(units[code].Name, code) })
@@ -85,7 +85,7 @@ func (s *Service) addFieldColumns(
 
 // addReplyColumns appends the replies of each row's case to a sheet. Several replies take a line each. A reply that
 // was entered after its true day has that day, without a time.
-func addReplyColumns(sheet *spreadsheet.Sheet, replies [][]cases.Reply) {
+func addReplyColumns(sheet *spreadsheet.Worksheet, replies [][]cases.Reply) {
 	sheet.Heads = append(sheet.Heads, "答复单位", replyTimeHead, "答复内容")
 	sheet.Texts = append(sheet.Texts, 22, 17, 40)
 
@@ -102,7 +102,7 @@ func addReplyColumns(sheet *spreadsheet.Sheet, replies [][]cases.Reply) {
 }
 
 // addPaidColumns appends to a sheet when each row's case has last paid, and how much it has paid in all.
-func addPaidColumns(sheet *spreadsheet.Sheet, paid []payouts.PaidTotal) {
+func addPaidColumns(sheet *spreadsheet.Worksheet, paid []payouts.PaidTotal) {
 	sheet.Heads = append(sheet.Heads, paidDayHead, "已付金额（元）")
 	sheet.Texts = append(sheet.Texts, 14, 16)
 

@@ -17,7 +17,7 @@ func TestTheLatestReplyIsDatedByItsTrueDay(t *testing.T) {
 	prompt := cases.Reply{At: noon}
 	backdated := cases.Reply{At: noon.AddDate(0, 0, 1), HappenedOn: calendar.DateOf(noon).AddDays(-3)}
 
-	sheet := spreadsheet.Sheet{Rows: make([][]any, 2)}
+	sheet := spreadsheet.Worksheet{Rows: make([][]any, 2)}
 	addReplyColumns(&sheet, [][]cases.Reply{{backdated}, {prompt, backdated}})
 
 	assert.Equal(t, "2026-10-09", sheet.Rows[0][1])

@@ -22,7 +22,7 @@ func (s *Service) exportPayoutList(ctx context.Context, in *rest.Body[TickedCase
 		return nil, err
 	}
 
-	var sheets []spreadsheet.Sheet
+	var sheets []spreadsheet.Worksheet
 	for _, state := range []payments.State{payments.Due, payments.Paid, payments.Returned} {
 		rows := slicex.Filter(payouts, func(p payments.Row) bool { return p.State == state })
 		if len(rows) > 0 || state == payments.Due { // the first sheet is always the one for the bank
@@ -30,7 +30,7 @@ func (s *Service) exportPayoutList(ctx context.Context, in *rest.Body[TickedCase
 		}
 	}
 	if len(left) > 0 {
-		sheets = append(sheets, spreadsheet.Sheet{
+		sheets = append(sheets, spreadsheet.Worksheet{
 			Name:  "未列入",
 			Heads: []any{"办件编号", "标题", "原因"},
 			Texts: []float64{20, 36, 60},
@@ -49,8 +49,8 @@ func (s *Service) exportPayoutList(ctx context.Context, in *rest.Body[TickedCase
 }
 
 // payoutSheet returns the payments of one state and their total.
-func payoutSheet(state payments.State, payouts []payments.Row, leftOut int) spreadsheet.Sheet {
-	sheet := spreadsheet.Sheet{
+func payoutSheet(state payments.State, payouts []payments.Row, leftOut int) spreadsheet.Worksheet {
+	sheet := spreadsheet.Worksheet{
 		Name: state.Title(),
 		Heads: []any{
 			"序号", "办件编号", "收款人", "身份证号码", "开户银行", "账号", "金额（元）", "用途", "状态", "发放日期", "退票日期", "凭证", "备注",

@@ -206,8 +206,8 @@ func describeMatches(members []elections.Resident) (notes []string) {
 }
 
 // buildPartySheet lists the visible Party elections in or below a unit. An approved one has its result.
-func (s *Service) buildPartySheet(ctx context.Context, unit string) (spreadsheet.Sheet, error) {
-	sheet := spreadsheet.Sheet{
+func (s *Service) buildPartySheet(ctx context.Context, unit string) (spreadsheet.Worksheet, error) {
+	sheet := spreadsheet.Worksheet{
 		Name:  "党组织",
 		Texts: []float64{36, 16, 12, 12, 10, 16, 36},
 		Heads: []any{

@@ -17,8 +17,8 @@ import (
 // buildStatisticsSheet returns a row for each election of a whole committee: its preparation, voters and candidates.
 func (s *Service) buildStatisticsSheet(
 	ctx context.Context, cases []record.Case, planned []plannedElection,
-) (spreadsheet.Sheet, error) {
-	all := spreadsheet.Sheet{Name: "统计", Texts: []float64{36, 16, 12}, Heads: []any{"选举", "编号", "选举日"}}
+) (spreadsheet.Worksheet, error) {
+	all := spreadsheet.Worksheet{Name: "统计", Texts: []float64{36, 16, 12}, Heads: []any{"选举", "编号", "选举日"}}
 	voters, err := s.Electorates.Compositions(ctx, caseNumbers(cases))
 	if err != nil {
 		return all, err
@@ -117,8 +117,8 @@ func registeredCell(base elections.Base, imported int64) any {
 }
 
 // buildMeetingsSheet lists the meetings of residents or representatives that elections and resignations record.
-func (s *Service) buildMeetingsSheet(ctx context.Context, unit string) (spreadsheet.Sheet, error) {
-	all := spreadsheet.Sheet{
+func (s *Service) buildMeetingsSheet(ctx context.Context, unit string) (spreadsheet.Worksheet, error) {
+	all := spreadsheet.Worksheet{
 		Name:  "会议",
 		Texts: []float64{36, 16, 16, 16, 12},
 		Heads: []any{"办件", "编号", "议题", "会议", "日期", "应到", "到会", "同意"},

@@ -121,7 +121,7 @@ func (s *Service) exportRoster(ctx context.Context, in *unitInput) (*rest.Stream
 	}
 
 	title := units[in.Unit].Name + rosterTitle + " " + calendar.DateOf(s.Clock.Now()).String()
-	file, err := rest.Workbook(ctx, title, spreadsheet.WithCaveat([]spreadsheet.Sheet{sheet}, caveat))
+	file, err := rest.Workbook(ctx, title, spreadsheet.WithCaveat([]spreadsheet.Worksheet{sheet}, caveat))
 	if err != nil {
 		return nil, err
 	}
@@ -136,8 +136,8 @@ func (s *Service) exportRoster(ctx context.Context, in *unitInput) (*rest.Stream
 func buildRosterSheet(
 	rosters map[string]communityRoster,
 	units record.Tree,
-) (sheet spreadsheet.Sheet, isAnyWithheld bool) {
-	sheet = spreadsheet.Sheet{
+) (sheet spreadsheet.Worksheet, isAnyWithheld bool) {
+	sheet = spreadsheet.Worksheet{
 		Name:  rosterTitle,
 		Texts: []float64{16, 16, 10, 12, 18, 9, 9, 13, 13, 12, 13, 13, 40},
 		Heads: []any{

@@ -157,8 +157,8 @@ func (s *Service) sumByStreet(
 }
 
 // toWorksheet returns the sheet 街道合计. In a partial view a last column says what the sums cover.
-func (t ElectionTotals) toWorksheet() spreadsheet.Sheet {
-	sheet := spreadsheet.Sheet{
+func (t ElectionTotals) toWorksheet() spreadsheet.Worksheet {
+	sheet := spreadsheet.Worksheet{
 		Name:  "街道合计",
 		Texts: []float64{20},
 		Heads: []any{"街道", "社区（个）", "已选出", "须再次投票", "不成立或无效", "还没有结果"},

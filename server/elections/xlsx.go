@@ -27,7 +27,7 @@ const partialTotalNote = "仅合计您可查看的选举，不是全部情况"
 
 // electionsXLSX exports the board as a workbook: the schedules, counts and statistics of open and closed elections.
 func (s *Service) electionsXLSX(ctx context.Context, in *electionsExportInput) (*rest.Stream, error) {
-	votes := spreadsheet.Sheet{
+	votes := spreadsheet.Worksheet{
 		Name:  "计票",
 		Texts: []float64{36, 16, 12, 16},
 		Heads: []any{
@@ -36,7 +36,7 @@ func (s *Service) electionsXLSX(ctx context.Context, in *electionsExportInput) (
 		},
 	}
 
-	people := spreadsheet.Sheet{
+	people := spreadsheet.Worksheet{
 		Name:  "构成",
 		Texts: []float64{36, 16, 12},
 		Heads: []any{
@@ -46,7 +46,7 @@ func (s *Service) electionsXLSX(ctx context.Context, in *electionsExportInput) (
 		},
 	}
 
-	turnouts := spreadsheet.Sheet{
+	turnouts := spreadsheet.Worksheet{
 		Name:  "投票率",
 		Texts: []float64{36, 16, 12, 20},
 		Heads: []any{
@@ -55,7 +55,7 @@ func (s *Service) electionsXLSX(ctx context.Context, in *electionsExportInput) (
 		},
 	}
 
-	groups := spreadsheet.Sheet{
+	groups := spreadsheet.Worksheet{
 		Name:  "小组领票",
 		Texts: []float64{36, 16, 12, 16, 12},
 		Heads: []any{"选举", "编号", "投票日", "场次", "居民小组", "名单人数", "已领票"},
@@ -166,7 +166,7 @@ func (s *Service) electionsXLSX(ctx context.Context, in *electionsExportInput) (
 	people.Rows = append(people.Rows, total)
 
 	title := "换届选举 " + calendar.DateOf(s.Clock.Now()).String()
-	sheets := []spreadsheet.Sheet{
+	sheets := []spreadsheet.Worksheet{
 		buildProgressSheet(progress),
 		turnouts,
 		groups,

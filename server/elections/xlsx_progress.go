@@ -30,13 +30,13 @@ var dayStates = map[string]string{
 
 // buildProgressSheet lists the open elections, and then the closed ones. Programs read the sheet by position, so a
 // closed election moves no cell of an open one: the steps that only closed elections have are the last columns.
-func buildProgressSheet(rows []progressRow) spreadsheet.Sheet {
+func buildProgressSheet(rows []progressRow) spreadsheet.Worksheet {
 	open := slicex.Filter(rows, func(r progressRow) bool { return r.Case.State.Open() })
 	closed := slicex.Filter(rows, func(r progressRow) bool { return !r.Case.State.Open() })
 	steps := listFurtherSteps(open, nil)
 	further := listFurtherSteps(closed, steps)
 
-	sheet := spreadsheet.Sheet{Name: "进度"}
+	sheet := spreadsheet.Worksheet{Name: "进度"}
 	addColumn := func(head string, width float64) {
 		sheet.Heads = append(sheet.Heads, head)
 		sheet.Texts = append(sheet.Texts, width)

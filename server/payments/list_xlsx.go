@@ -45,13 +45,13 @@ func DateHeads() []string { return []string{"支付日期", "付款期限", "退
 
 // Sheets returns the export of some payments. Each state has its own sheet, so that adding up a column never mixes
 // money that was paid with money that is due or has come back. caveat is the notice of a partial view, or "".
-func Sheets(rows []ListedPayment, chosen payments.State, caveat string) (sheets []spreadsheet.Sheet) {
+func Sheets(rows []ListedPayment, chosen payments.State, caveat string) (sheets []spreadsheet.Worksheet) {
 	for _, total := range addUp(rows, chosen) {
 		dayHead := "支付日期"
 		if total.State == payments.Due {
 			dayHead = "付款期限"
 		}
-		sheet := spreadsheet.Sheet{
+		sheet := spreadsheet.Worksheet{
 			Name:  total.State.Title(),
 			Texts: []float64{12, 18, 16, 28, 20, 16, 22, 18, 26, 15, 16, 12, 30},
 			Heads: []any{

@@ -209,7 +209,7 @@ func (h *Handlers) CheckBallotFileAccess(ctx context.Context, number string, isU
 }
 
 // isRunning reports whether a poll is being prepared, is open, or still takes paper ballots after its close.
-func isRunning(p ballot.Poll) bool { return p.State == ballot.Preparing || p.TakesSheets() }
+func isRunning(p ballot.Poll) bool { return p.State == ballot.Preparing || p.TakesPapers() }
 
 // areChoicesSecret reports whether all choices are secret now: while ballots are entered after the close and, if
 // p.Hidden is set, also before the close. A hidden poll that was voided without a result stays secret; otherwise a user
@@ -236,11 +236,11 @@ func (m loadedPoll) rights() PollRights {
 		Barred:     m.barred,
 		Import:     works && p.State == ballot.Preparing && !p.Frozen,
 		Letters:    works && isPrintable(p),
-		Enter:      m.canEnter && p.TakesSheets(),
+		Enter:      m.canEnter && p.TakesPapers(),
 		Remind:     works && open,
-		Door:       p.TakesSheets() && (m.canEnter || isCanvasser(p, m.who.User.ID)),
+		Door:       p.TakesPapers() && (m.canEnter || isCanvasser(p, m.who.User.ID)),
 		Canvassers: m.namesHelpers() && isRunning(p) && p.Platform == "",
-		Paper:      p.TakesSheets() && isNamedEnterer(p, m.who.User.ID),
+		Paper:      p.TakesPapers() && isNamedEnterer(p, m.who.User.ID),
 		Resume:     p.Held && m.who.Has(procedure.Admin),
 		Objections: works && p.State != ballot.Void,
 		Object:     m.canEnter && p.TakesResultObjections(),

@@ -101,7 +101,7 @@ func (h *Handlers) loadSetAside(ctx context.Context, poll ballot.Poll) (map[stri
 		return nil, nil
 	}
 
-	sheets, err := h.Store.Sheets(ctx, poll.Number, ballot.SheetAside, "", int(poll.Voters))
+	sheets, err := h.Store.Sheets(ctx, poll.Number, ballot.PaperAside, "", int(poll.Voters))
 	uncounted := make(map[string]ballot.Uncounted, len(sheets))
 	for _, s := range sheets {
 		uncounted[s.Voter] = s.Uncounted()

@@ -68,7 +68,7 @@ func (h *Handlers) Board(ctx context.Context, in *PollPath) (*rest.Reply[Board],
 	board.Canvassers, board.Enterers = poll.Canvassers, poll.Enterers
 	board.CanvassersRevision = revisionOfPeople(poll.Canvassers).Revision
 	board.EnterersRevision = revisionOfPeople(poll.Enterers).Revision
-	if board.Sheets, err = h.Store.SheetCounts(ctx, poll.Number); err != nil {
+	if board.Sheets, err = h.Store.PaperCounts(ctx, poll.Number); err != nil {
 		return nil, err
 	}
 

@@ -49,7 +49,7 @@ func (h *Handlers) ChoicesXLSX(ctx context.Context, in *PollPath) (*rest.Stream,
 	if err != nil {
 		return nil, err
 	}
-	sheets, err := h.Store.Sheets(ctx, in.Number, ballot.SheetAside, "", maxTableVoters)
+	sheets, err := h.Store.Sheets(ctx, in.Number, ballot.PaperAside, "", maxTableVoters)
 	if err != nil {
 		return nil, err
 	}
@@ -59,7 +59,7 @@ func (h *Handlers) ChoicesXLSX(ctx context.Context, in *PollPath) (*rest.Stream,
 	}
 
 	title := in.Number + " 表决明细表"
-	file, err := rest.Workbook(ctx, title, []spreadsheet.Sheet{
+	file, err := rest.Workbook(ctx, title, []spreadsheet.Worksheet{
 		buildChoicesSheet(m.poll, review, voters, arrivals, sheets),
 		buildTotalsSheet(m.poll),
 		buildAboutSheet(m, m.poll.Outcome(review), h.Clock.Now()),
@@ -92,19 +92,19 @@ func checkChoiceTable(p ballot.Poll) error {
 // buildChoicesSheet returns a row for each voter, and a last row with their sum. Its notes are on this sheet, because
 // it is the one that is printed and handed in. papers are the ballots that were set aside or entered again.
 func buildChoicesSheet(
-	p ballot.Poll, review ballot.Review, voters []ballot.Voter, arrivals []ballot.Arrival, papers []ballot.Sheet,
-) spreadsheet.Sheet {
+	p ballot.Poll, review ballot.Review, voters []ballot.Voter, arrivals []ballot.Arrival, papers []ballot.PaperBallot,
+) spreadsheet.Worksheet {
 	arrivalOf := make(map[string]ballot.Arrival, len(arrivals))
 	for _, a := range arrivals {
 		arrivalOf[a.Voter] = a
 	}
-	paperOf := make(map[string]ballot.Sheet, len(papers))
+	paperOf := make(map[string]ballot.PaperBallot, len(papers))
 	for _, paper := range papers {
 		paperOf[paper.Voter] = paper
 	}
 	objectionOf, unplaced := markObjections(p, review, voters)
 
-	sheet := spreadsheet.Sheet{
+	sheet := spreadsheet.Worksheet{
 		Name:  "表决明细",
 		Texts: []float64{8, 26, 18, 18, 12, 8, 12, 16, 18, 26, 12},
 		Heads: []any{"票号", "地址", "房号", "姓名", "投票人", "票数", "表决意见", "投票方式", castAtHead, "备注", areaHead},
@@ -140,7 +140,7 @@ func buildChoicesSheet(
 }
 
 // placeAreas moves a sheet's last column, which holds areas, to an index, or drops it if the vote counts no areas.
-func placeAreas(s spreadsheet.Sheet, p ballot.Poll, index int) spreadsheet.Sheet {
+func placeAreas(s spreadsheet.Worksheet, p ballot.Poll, index int) spreadsheet.Worksheet {
 	isKept := p.Options.Counting == rules.ByOwner
 	s.Heads = moveLast(s.Heads, index, isKept)
 	s.Texts = moveLast(s.Texts, index, isKept)
@@ -183,26 +183,26 @@ func describeArrival(v ballot.Voter, a ballot.Arrival) (way, at string) {
 }
 
 // writeRemark returns a voter's cell 备注. objection is the voter's remark from markObjections.
-func writeRemark(v ballot.Voter, paper ballot.Sheet, rule rules.Silent, objection string) string {
+func writeRemark(v ballot.Voter, paper ballot.PaperBallot, rule rules.Silent, objection string) string {
 	parts := []string{objection, describeReplacement(v, paper), describeUncounted(v, paper), describeSilence(v, rule)}
 	return strings.Join(slices.DeleteFunc(parts, func(part string) bool { return part == "" }), "；")
 }
 
 // describeReplacement says why the ballot that counts has replaced another. It is empty for a voter's first ballot.
-func describeReplacement(v ballot.Voter, paper ballot.Sheet) string {
+func describeReplacement(v ballot.Voter, paper ballot.PaperBallot) string {
 	switch {
 	case v.N <= 1:
 		return ""
 	case v.Channel == ballot.Web:
 		return "网上重新投票，以最后一次为准"
-	case slices.ContainsFunc(paper.Earlier, func(e ballot.EarlierSheet) bool { return e.Counted }):
+	case slices.ContainsFunc(paper.Earlier, func(e ballot.EarlierPaper) bool { return e.Counted }):
 		return "经两人重新录入，以重新录入的为准"
 	}
 	return "此前已在网上投票，以" + v.Channel.Label() + "票为准"
 }
 
 // describeUncounted says why a ballot that a voter has handed in does not count. It is empty if there is none.
-func describeUncounted(v ballot.Voter, paper ballot.Sheet) string {
+func describeUncounted(v ballot.Voter, paper ballot.PaperBallot) string {
 	switch {
 	case paper.Uncounted() == ballot.UncountedAside && paper.Aside != nil:
 		return "所交表决票未计入：" + paper.Aside.Reason
@@ -245,8 +245,8 @@ func listTableWarnings(p ballot.Poll, review ballot.Review, unplaced int) []stri
 }
 
 // buildTotalsSheet returns the parts of the stored result, with the areas that the public may not get.
-func buildTotalsSheet(p ballot.Poll) spreadsheet.Sheet {
-	sheet := spreadsheet.Sheet{Name: "汇总", Texts: []float64{48, 10, 14}, Heads: []any{"表决意见", "票数", areaHead}}
+func buildTotalsSheet(p ballot.Poll) spreadsheet.Worksheet {
+	sheet := spreadsheet.Worksheet{Name: "汇总", Texts: []float64{48, 10, 14}, Heads: []any{"表决意见", "票数", areaHead}}
 	for _, part := range append(p.Result.Parts(), ballot.Part{Name: "合计", Weight: p.Result.Totals.All}) {
 		sheet.Rows = append(sheet.Rows, []any{part.Name, part.Weight.Heads, areaCell(part.Weight)})
 	}
@@ -254,9 +254,9 @@ func buildTotalsSheet(p ballot.Poll) spreadsheet.Sheet {
 }
 
 // buildAboutSheet says of which vote the table is, and who has exported it.
-func buildAboutSheet(m loadedPoll, outcome ballot.PollOutcome, now time.Time) spreadsheet.Sheet {
+func buildAboutSheet(m loadedPoll, outcome ballot.PollOutcome, now time.Time) spreadsheet.Worksheet {
 	p := m.poll
-	return spreadsheet.Sheet{
+	return spreadsheet.Worksheet{
 		Name:  "说明",
 		Texts: []float64{12, 80},
 		Heads: []any{"项目", "内容"},

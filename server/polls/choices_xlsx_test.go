@@ -37,12 +37,12 @@ func TestAHouseholdsTableHasNoAreasAndSaysHowSilenceCounts(t *testing.T) {
 
 func TestTheRemarkSaysWhyABallotDoesNotCountOrHasReplacedAnother(t *testing.T) {
 	t.Parallel()
-	unsigned := ballot.Sheet{State: ballot.SheetAside, Aside: &ballot.Aside{Reason: "未签名"}}
-	reentered := ballot.Sheet{State: ballot.SheetCounted, Earlier: []ballot.EarlierSheet{{Counted: true}}}
+	unsigned := ballot.PaperBallot{State: ballot.PaperAside, Aside: &ballot.Aside{Reason: "未签名"}}
+	reentered := ballot.PaperBallot{State: ballot.PaperCounted, Earlier: []ballot.EarlierPaper{{Counted: true}}}
 	second := ballot.Voter{Choice: ballot.Yes, Channel: ballot.Paper, N: 2}
 	for want, c := range map[string]struct {
 		voter ballot.Voter
-		paper ballot.Sheet
+		paper ballot.PaperBallot
 	}{
 		"": {voter: ballot.Voter{Choice: ballot.Yes, Channel: ballot.Paper, N: 1}},
 		"所交表决票未计入：未签名；按规则计入多数意见":      {voter: ballot.Voter{Uncounted: ballot.UncountedAside}, paper: unsigned},

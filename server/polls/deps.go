@@ -85,17 +85,17 @@ type Store interface {
 	CorrectPoll(ctx context.Context, t ballot.Terms) error
 	AddRoll(ctx context.Context, number string, lines []ballot.Line, v ballot.RollVersion) (ballot.RollVersion, error)
 	WithholdAreas(ctx context.Context, number string) error
-	EnterSheet(
+	EnterPaper(
 		ctx context.Context, c ballot.Cast, clock func(time.Time) time.Time,
-	) (ballot.Sheet, *ballot.Receipt, error)
+	) (ballot.PaperBallot, *ballot.Receipt, error)
 	WithdrawEntry(
 		ctx context.Context, number, voter, reason string, by procedure.Actor, clock func(time.Time) time.Time,
-	) (ballot.Sheet, error)
+	) (ballot.PaperBallot, error)
 	SetAside(
 		ctx context.Context, number, voter, reason string, by procedure.Actor, clock func(time.Time) time.Time,
-	) (ballot.Sheet, error)
-	// WaitingSheets returns about limit of the sheets that hold up the count.
-	WaitingSheets(ctx context.Context, number string, limit int) ([]ballot.WaitingSheet, error)
+	) (ballot.PaperBallot, error)
+	// WaitingPapers returns about limit of the paper ballots that hold up the count.
+	WaitingPapers(ctx context.Context, number string, limit int) ([]ballot.WaitingPaper, error)
 	StatePaper(
 		ctx context.Context, number string, ballots int64, by procedure.Actor, clock func(time.Time) time.Time,
 	) error

@@ -46,7 +46,7 @@ func newDoorView(p ballot.Poll) DoorView {
 		Question:     p.Question,
 		Told:         describeReadersAtDoor(p),
 		Proxies:      p.Proxies,
-		Open:         p.TakesSheets(),
+		Open:         p.TakesPapers(),
 		Entering:     p.Entering,
 		NeedsReceipt: p.NeedsReceipt(),
 		Witnesses:    []ballot.Canvasser{},
@@ -77,14 +77,14 @@ func (h *Handlers) Door(ctx context.Context, in *PollPath) (*rest.Reply[DoorView
 		}
 	}
 
-	sheets, err := h.Store.WaitingSheets(ctx, p.Number, maxSearchedSheets)
+	sheets, err := h.Store.WaitingPapers(ctx, p.Number, maxSearchedSheets)
 	if err != nil {
 		return nil, err
 	}
 
 	for _, s := range sheets {
-		if nextDoorEnterer(s.Sheet) == me ||
-			(s.State == ballot.SheetDifferent && s.Channel == ballot.Door && s.First.By == me) {
+		if nextDoorEnterer(s.PaperBallot) == me ||
+			(s.State == ballot.PaperDifferent && s.Channel == ballot.Door && s.First.By == me) {
 			v.Waiting = append(v.Waiting, s.Voter)
 		}
 	}
@@ -93,7 +93,7 @@ func (h *Handlers) Door(ctx context.Context, in *PollPath) (*rest.Reply[DoorView
 }
 
 // nextDoorEnterer returns the account that has to enter a waiting door ballot next; empty if none is known.
-func nextDoorEnterer(s ballot.Sheet) string {
+func nextDoorEnterer(s ballot.PaperBallot) string {
 	if s.First.By != s.WitnessUser {
 		return s.WitnessUser
 	}
@@ -177,7 +177,7 @@ func (h *Handlers) CastAtDoor(ctx context.Context, in *rest.CaseBody[DoorInput])
 		}
 	}
 
-	sheet, receipt, err := h.enterSheet(ctx, m, ballot.Cast{
+	sheet, receipt, err := h.enterPaper(ctx, m, ballot.Cast{
 		Number:   in.Number,
 		Voter:    in.Body.Voter,
 		Choice:   in.Body.Choice,
@@ -198,7 +198,7 @@ func (h *Handlers) CastAtDoor(ctx context.Context, in *rest.CaseBody[DoorInput])
 	if witness.User != "" && sheet.Waiting() {
 		h.notifyWitness(ctx, m, witness, sheet.Voter)
 	}
-	out := DoorResult{Sheet: m.coverSheet(sheet, false)}
+	out := DoorResult{Sheet: m.coverPaper(sheet, false)}
 	if receipt != nil {
 		out.ReceiptView = h.receiptView(ctx, *receipt)
 	}

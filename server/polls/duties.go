@@ -229,7 +229,8 @@ func (h *Handlers) listResumptionDuties(ctx context.Context, kase record.Case, p
 }
 
 // listEntryDuties returns a duty for each person who is asked to enter ballots a second time. The duty's key
-// includes the day of that person's oldest waiting sheet. Once those sheets are entered, sheets of a later day thus
+// includes the day of that person's oldest waiting paper ballot. Once those paper ballots are entered, paper ballots of
+// a later day thus
 // bring a new notification.
 func (h *Handlers) listEntryDuties(
 	ctx context.Context, kase record.Case, p ballot.Poll,
@@ -258,7 +259,7 @@ func (h *Handlers) listEntryDuties(
 			Key:       fmt.Sprintf("poll/%s/second/%s/%s", p.Number, r.of.ID, calendar.DateOf(since)),
 			Title:     "复录表决票",
 			Matter:    kase.Title,
-			Note:      formatSheetNumbers(r.sheets),
+			Note:      formatPaperNumbers(r.sheets),
 			Page:      r.page(p.Number),
 			Holders:   []procedure.Holder{{Unit: p.Unit, User: r.of.ID, UserName: r.of.Name}},
 			Since:     since,
@@ -268,7 +269,7 @@ func (h *Handlers) listEntryDuties(
 		}
 
 		d.Unreported = len(tasks) > 0 && d.Task == "" // the delay is reported once, as that of the task
-		if slices.ContainsFunc(r.sheets, func(s ballot.Sheet) bool { return s.State == ballot.SheetDifferent }) {
+		if slices.ContainsFunc(r.sheets, func(s ballot.PaperBallot) bool { return s.State == ballot.PaperDifferent }) {
 			d.Title = "核对并重录不一致的表决票"
 		}
 		if r.of.opensBoard() { // another helper may not open the case
@@ -364,7 +365,7 @@ func listHelperDuties(kase record.Case, p ballot.Poll, entries []awaited.Duty) (
 			Optional: true,
 		}
 
-		if !p.TakesSheets() {
+		if !p.TakesPapers() {
 			d.Note = "表决尚未开始"
 		}
 

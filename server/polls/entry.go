@@ -13,12 +13,12 @@ import (
 	"gongzhi/server/rest"
 )
 
-// This file has the routes for typing in paper ballots. A sheet is one voter's paper ballot, and an entry is what one
+// This file has the routes for typing in paper ballots. An entry is what one
 // person has typed from it. The ballot counts once the entries of two people agree.
 
 // Sheets lists the entered paper ballots. Until the count it covers entries, so that a ballot's two entries are
 // independent.
-func (h *Handlers) Sheets(ctx context.Context, in *sheetsInput) (*rest.Reply[record.Page[ballot.Sheet]], error) {
+func (h *Handlers) Sheets(ctx context.Context, in *sheetsInput) (*rest.Reply[record.Page[ballot.PaperBallot]], error) {
 	m, err := h.loadForRollAccess(ctx, in.Number)
 	if err != nil {
 		return nil, err
@@ -29,27 +29,27 @@ func (h *Handlers) Sheets(ctx context.Context, in *sheetsInput) (*rest.Reply[rec
 		return nil, err
 	}
 
-	out := cutPage(sheets, in.Limit, func(s ballot.Sheet) string { return s.Voter })
+	out := cutPage(sheets, in.Limit, func(s ballot.PaperBallot) string { return s.Voter })
 	out.Items = slices.Clone(out.Items)
 	for i, sheet := range out.Items {
-		out.Items[i] = m.redactSheet(sheet)
+		out.Items[i] = m.redactPaper(sheet)
 	}
 
 	return rest.Answer(out), nil
 }
 
-// redactSheet returns a stored sheet as the caller may read it.
-func (m loadedPoll) redactSheet(s ballot.Sheet) ballot.Sheet {
+// redactPaper returns a stored paper ballot as the caller may read it.
+func (m loadedPoll) redactPaper(s ballot.PaperBallot) ballot.PaperBallot {
 	isCounted := !isRunning(m.poll) && m.poll.Result != nil
 	if isCounted && m.readsChoices() { // no entry can be copied any more
 		return s
 	}
-	return m.coverSheet(s, m.hidesChoices())
+	return m.coverPaper(s, m.hidesChoices())
 }
 
-// coverSheet is coverEntries for the caller. A clerk who reads no choices gets no photos either, nor why a ballot was
+// coverPaper is coverEntries for the caller. A clerk who reads no choices gets no photos either, nor why a ballot was
 // set aside before it was entered anew, since that may name the choice.
-func (m loadedPoll) coverSheet(s ballot.Sheet, hidden bool) ballot.Sheet {
+func (m loadedPoll) coverPaper(s ballot.PaperBallot, hidden bool) ballot.PaperBallot {
 	s = coverEntries(s, m.who.User.ID, hidden)
 	if !m.isClerk || m.readsChoices() {
 		return s
@@ -66,9 +66,9 @@ func (m loadedPoll) coverSheet(s ballot.Sheet, hidden bool) ballot.Sheet {
 // coverEntries returns s with the choice and proxy blanked in the entries of everybody but user, unless s is already
 // counted. If hidden is true, it blanks them in all entries, counted or not. It also withholds why a counted ballot
 // is entered again, which may name the choice.
-func coverEntries(s ballot.Sheet, user string, hidden bool) ballot.Sheet {
+func coverEntries(s ballot.PaperBallot, user string, hidden bool) ballot.PaperBallot {
 	cover := func(e *ballot.Entry) *ballot.Entry {
-		if e == nil || (!hidden && (s.State == ballot.SheetCounted || e.By == user)) {
+		if e == nil || (!hidden && (s.State == ballot.PaperCounted || e.By == user)) {
 			return e
 		}
 		covered := *e
@@ -101,9 +101,9 @@ func redactCertified(p ballot.Poll, user string) ballot.Poll {
 	return p
 }
 
-// EnterSheet stores one person's entry of a paper ballot. The ballot is accepted once a second person's entry
+// EnterPaper stores one person's entry of a paper ballot. The ballot is accepted once a second person's entry
 // agrees (double entry).
-func (h *Handlers) EnterSheet(ctx context.Context, in *rest.CaseBody[SheetInput]) (*rest.Reply[SheetResult], error) {
+func (h *Handlers) EnterPaper(ctx context.Context, in *rest.CaseBody[SheetInput]) (*rest.Reply[SheetResult], error) {
 	m, err := h.loadForPostOrNamed(ctx, in.Number, isNamedEnterer)
 	if err != nil {
 		return nil, err
@@ -112,7 +112,7 @@ func (h *Handlers) EnterSheet(ctx context.Context, in *rest.CaseBody[SheetInput]
 		return nil, err
 	}
 
-	sheet, receipt, err := h.enterSheet(ctx, m, ballot.Cast{
+	sheet, receipt, err := h.enterPaper(ctx, m, ballot.Cast{
 		Number:    in.Number,
 		Voter:     in.Body.Voter,
 		Choice:    in.Body.Choice,
@@ -130,24 +130,24 @@ func (h *Handlers) EnterSheet(ctx context.Context, in *rest.CaseBody[SheetInput]
 		return nil, err
 	}
 
-	out := SheetResult{Sheet: m.coverSheet(sheet, false)}
+	out := SheetResult{Sheet: m.coverPaper(sheet, false)}
 	if receipt != nil {
 		out.Receipt = new(h.receiptView(ctx, *receipt))
 	}
 	return rest.Answer(out), nil
 }
 
-// enterSheet stores one entry of a paper or door ballot, and updates the task for second entries. It refuses a second
+// enterPaper stores one entry of a paper or door ballot, and updates the task for second entries. It refuses a second
 // entry by the person who made the first. The receipt is nil until both entries agree.
-func (h *Handlers) enterSheet(
+func (h *Handlers) enterPaper(
 	ctx context.Context, m loadedPoll, c ballot.Cast,
-) (sheet ballot.Sheet, receipt *ballot.Receipt, err error) {
+) (sheet ballot.PaperBallot, receipt *ballot.Receipt, err error) {
 	err = h.Access.WithTwoPeople(ctx, access.Step{
 		Title: "录入表决票",
 		Case:  c.Number,
 		Unit:  m.poll.Unit,
 	}, func(ctx context.Context) (err error) {
-		sheet, receipt, err = h.Store.EnterSheet(record.ActingAs(ctx, m.actor), c, h.Clock.Mapping().Case)
+		sheet, receipt, err = h.Store.EnterPaper(record.ActingAs(ctx, m.actor), c, h.Clock.Mapping().Case)
 		return err
 	})
 	if err == nil {
@@ -157,7 +157,10 @@ func (h *Handlers) enterSheet(
 }
 
 // SetAside records that a paper ballot does not count, and why.
-func (h *Handlers) SetAside(ctx context.Context, in *rest.CaseBody[AsideInput]) (*rest.Reply[ballot.Sheet], error) {
+func (h *Handlers) SetAside(
+	ctx context.Context,
+	in *rest.CaseBody[AsideInput],
+) (*rest.Reply[ballot.PaperBallot], error) {
 	m, err := h.loadForBallotEntry(ctx, in.Number)
 	if err != nil {
 		return nil, err
@@ -177,7 +180,7 @@ func (h *Handlers) SetAside(ctx context.Context, in *rest.CaseBody[AsideInput]) 
 		return nil, err
 	}
 	h.refreshSecondEntryTask(ctx, m)
-	return rest.Answer(m.coverSheet(sheet, true)), nil
+	return rest.Answer(m.coverPaper(sheet, true)), nil
 }
 
 // checkAsideGround refuses to set a ballot aside without the ground that the poll asks for. A paper or door ballot that

@@ -25,27 +25,27 @@ func TestPaperIsReadByTwo(t *testing.T) {
 	n := "/polls/" + servertest.PollNumber + "/sheets"
 	director, street := w.As("director"), w.As("street")
 	first := servertest.Read[polls.SheetResult](t, director.Do(http.MethodPost, n, `{"voter":"0005","choice":"yes"}`))
-	require.Equal(t, ballot.SheetOnce, first.Sheet.State)
+	require.Equal(t, ballot.PaperOnce, first.Sheet.State)
 	require.Equal(t, ballot.Yes, first.Sheet.First.Choice, "one's own reading")
 	require.Nil(t, first.Receipt)
 	servertest.RefusedWith(t, director.Do(http.MethodPost, n, `{"voter":"0005","choice":"yes"}`), 409, ballot.CodeSheet)
 
-	list := servertest.Read[record.Page[ballot.Sheet]](t, street.Do(http.MethodGet, n, nil))
+	list := servertest.Read[record.Page[ballot.PaperBallot]](t, street.Do(http.MethodGet, n, nil))
 	require.Empty(t, list.Items[0].First.Choice, "the second reader must not know")
 	require.Equal(t, "director", list.Items[0].First.By)
 	require.Equal(t, ballot.Yes,
-		servertest.Read[record.Page[ballot.Sheet]](t, director.Do(http.MethodGet, n, nil)).Items[0].First.Choice)
+		servertest.Read[record.Page[ballot.PaperBallot]](t, director.Do(http.MethodGet, n, nil)).Items[0].First.Choice)
 
 	r := street.Do(http.MethodPost, n, `{"voter":"0005","choice":"no"}`)
 	different := servertest.Read[polls.SheetResult](t, r)
-	require.Equal(t, ballot.SheetDifferent, different.Sheet.State)
+	require.Equal(t, ballot.PaperDifferent, different.Sheet.State)
 	require.Empty(t, different.Sheet.First.Choice, "the answer does not tell either")
 	require.Zero(t, voter(w, "0005").N)
 
 	require.Equal(t, 200, director.Do(http.MethodPost, n, `{"voter":"0008","choice":"abstain"}`).Code)
 	both := servertest.Read[polls.SheetResult](t,
 		street.Do(http.MethodPost, n, `{"voter":"0008","choice":"abstain"}`))
-	require.Equal(t, ballot.SheetCounted, both.Sheet.State)
+	require.Equal(t, ballot.PaperCounted, both.Sheet.State)
 	require.Equal(t, ballot.Abstain, both.Sheet.First.Choice)
 	require.NotEmpty(t, both.Receipt.Tracker)
 	require.Equal(t, ballot.Abstain, voter(w, "0008").Choice)
@@ -84,20 +84,20 @@ func TestAtTheDoor(t *testing.T) {
 		422,
 		"poll.witness",
 	)
-	require.Empty(t, servertest.Read[record.Page[ballot.Sheet]](t,
+	require.Empty(t, servertest.Read[record.Page[ballot.PaperBallot]](t,
 		c.Do(http.MethodGet, "/polls/"+servertest.PollNumber+"/sheets", nil)).Items)
 	key := servertest.NewKey()
 	body := `{"voter":"0006","choice":"no","files":["p1"],"witness":"示例-周六"}`
 	first := servertest.Read[polls.DoorResult](t, c.Keyed(key, http.MethodPost, n, body))
 	require.Equal(t, first, servertest.Read[polls.DoorResult](t, c.Keyed(key, http.MethodPost, n, body)))
 	require.Empty(t, first.Tracker, "no receipt for what does not count yet")
-	require.Equal(t, ballot.SheetOnce, first.Sheet.State)
+	require.Equal(t, ballot.PaperOnce, first.Sheet.State)
 	require.Zero(t, voter(w, "0006").N)
 
 	confirmed := servertest.Read[polls.DoorResult](t,
 		w.As("street").Do(http.MethodPost, n, `{"voter":"0006","choice":"no"}`))
 	require.NotEmpty(t, confirmed.Tracker)
-	require.Equal(t, ballot.SheetCounted, confirmed.Sheet.State)
+	require.Equal(t, ballot.PaperCounted, confirmed.Sheet.State)
 	require.Equal(t, ballot.Door, voter(w, "0006").Channel)
 }
 
@@ -364,7 +364,7 @@ func TestUnsettledReadingsAreShownAfterTheCount(t *testing.T) {
 	n := "/polls/" + servertest.PollNumber + "/sheets"
 	require.Equal(t, 200, w.As("director").Do(http.MethodPost, n, `{"voter":"0005","choice":"yes"}`).Code)
 	seen := func() ballot.Choice {
-		return servertest.Read[record.Page[ballot.Sheet]](t,
+		return servertest.Read[record.Page[ballot.PaperBallot]](t,
 			w.As("auditor").Do(http.MethodGet, n, nil)).Items[0].First.Choice
 	}
 	aside := `{"voter":"0005","ground":"unconfirmed","reason":"找不到原票"}`

@@ -15,7 +15,7 @@ import (
 	"gongzhi/internal/slicex"
 )
 
-// A paper ballot (a sheet) counts only after two people have entered it. This file sends the messages that ask for
+// A paper ballot counts only after two people have entered it. This file sends the messages that ask for
 // the second entry, and that announce the last day for entering ballots.
 
 const maxListedSheets = 10
@@ -60,16 +60,16 @@ func (h *Handlers) notifyLateEntry(ctx context.Context, kase record.Case, p ball
 	return h.Messages.QueueMessages(ctx, messages)
 }
 
-// entryRequest is a person together with the sheets that this person is asked to enter next.
+// entryRequest is a person together with the paper ballots that this person is asked to enter next.
 type entryRequest struct {
 	of     enterer
-	sheets []ballot.Sheet
+	sheets []ballot.PaperBallot
 }
 
-// page returns the console path on which the person enters the sheets of a poll.
+// page returns the console path on which the person enters the paper ballots of a poll.
 func (r entryRequest) page(number string) string {
 	switch {
-	case !slices.ContainsFunc(r.sheets, func(s ballot.Sheet) bool { return s.Channel != ballot.Door }):
+	case !slices.ContainsFunc(r.sheets, func(s ballot.PaperBallot) bool { return s.Channel != ballot.Door }):
 		return doorPage(number)
 	case !r.of.opensBoard():
 		return paperPage(number)
@@ -77,13 +77,13 @@ func (r entryRequest) page(number string) string {
 	return entryPage(number)
 }
 
-// listEntryRequests returns who is asked for the sheets that wait for their second entry.
+// listEntryRequests returns who is asked for the paper ballots that wait for their second entry.
 func (h *Handlers) listEntryRequests(ctx context.Context, kase record.Case, p ballot.Poll) ([]entryRequest, error) {
-	if !p.TakesSheets() {
+	if !p.TakesPapers() {
 		return nil, nil
 	}
 
-	sheets, err := h.Store.WaitingSheets(ctx, p.Number, maxSearchedSheets)
+	sheets, err := h.Store.WaitingPapers(ctx, p.Number, maxSearchedSheets)
 	if err != nil || len(sheets) == 0 {
 		return nil, err
 	}
@@ -92,10 +92,10 @@ func (h *Handlers) listEntryRequests(ctx context.Context, kase record.Case, p ba
 		return nil, err
 	}
 
-	waiting := map[string][]ballot.Sheet{}
+	waiting := map[string][]ballot.PaperBallot{}
 	for _, s := range sheets {
-		for _, e := range staff.chooseEnterers(s.Sheet) {
-			waiting[e.ID] = append(waiting[e.ID], s.Sheet)
+		for _, e := range staff.chooseEnterers(s.PaperBallot) {
+			waiting[e.ID] = append(waiting[e.ID], s.PaperBallot)
 		}
 	}
 
@@ -104,23 +104,28 @@ func (h *Handlers) listEntryRequests(ctx context.Context, kase record.Case, p ba
 	}), nil
 }
 
-// isAnnounced reports whether the person learns of the waiting sheets anyway, so that the duty needs no message of its
-// own. That is so if the person can get the task, or was asked to witness all of the sheets.
+// isAnnounced reports whether the person learns of the waiting paper ballots anyway, so that the duty needs no message
+// of its
+// own. That is so if the person can get the task, or was asked to witness all of the paper ballots.
 func (r entryRequest) isAnnounced() bool {
-	isNews := func(s ballot.Sheet) bool { return !wasAskedToWitness(s, r.of.ID) }
+	isNews := func(s ballot.PaperBallot) bool { return !wasAskedToWitness(s, r.of.ID) }
 	return r.of.opensBoard() || !slices.ContainsFunc(r.sheets, isNews)
 }
 
-// wasAskedToWitness reports whether notifyWitness has already told user about a sheet, as the witness of a ballot that
+// wasAskedToWitness reports whether notifyWitness has already told user about a paper ballot, as the witness of a
+// ballot that
 // was taken at the door.
-func wasAskedToWitness(s ballot.Sheet, user string) bool {
+func wasAskedToWitness(s ballot.PaperBallot, user string) bool {
 	return s.WitnessUser == user && s.Second == nil && len(s.Past) == 0
 }
 
-func lastEntryTime(s ballot.Sheet) time.Time { return cmp.Or(s.Second, s.First).At }
+func lastEntryTime(s ballot.PaperBallot) time.Time { return cmp.Or(s.Second, s.First).At }
 
-func formatSheetNumbers(sheets []ballot.Sheet) string {
-	numbers := slicex.Map(sheets[:min(len(sheets), maxListedSheets)], func(s ballot.Sheet) string { return s.Voter })
+func formatPaperNumbers(sheets []ballot.PaperBallot) string {
+	numbers := slicex.Map(
+		sheets[:min(len(sheets), maxListedSheets)],
+		func(s ballot.PaperBallot) string { return s.Voter },
+	)
 	list := strings.Join(numbers, "、")
 	if len(sheets) > maxListedSheets {
 		return fmt.Sprintf("%s 号等 %d 张票", list, len(sheets))

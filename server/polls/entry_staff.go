@@ -11,7 +11,7 @@ import (
 	"gongzhi/internal/slicex"
 )
 
-// This file works out who may type in a poll's paper and door-to-door ballots (sheets). People may do so because of
+// This file works out who may type in a poll's paper and door-to-door ballots. People may do so because of
 // their post (their role in a unit), or because the organiser has named them.
 
 // enterer is a person who may enter ballots of a poll.
@@ -26,8 +26,8 @@ type enterer struct {
 // opensBoard reports whether the person enters ballots on the poll's board, and so reads the case anyway.
 func (e enterer) opensBoard() bool { return len(e.posts) > 0 || e.isClerk }
 
-// mayEnter reports whether the person may make a sheet's next entry.
-func (e enterer) mayEnter(s ballot.Sheet) bool {
+// mayEnter reports whether the person may make a paper ballot's next entry.
+func (e enterer) mayEnter(s ballot.PaperBallot) bool {
 	isNamed := e.paper
 	if s.Channel == ballot.Door {
 		isNamed = e.door
@@ -92,14 +92,14 @@ func (h *Handlers) loadEntryStaff(ctx context.Context, kase record.Case, p ballo
 	return staff, nil
 }
 
-// chooseEnterers returns the users to ask for a sheet's next entry: those of the first of these groups in which
+// chooseEnterers returns the users to ask for a paper ballot's next entry: those of the first of these groups in which
 // somebody may make it, or nil. The order is: the authors of differing entries; a door ballot's two people; those whom
 // the organiser has named for paper ballots; the clerks; the count's witness; the unit's other posts; the street.
-func (staff entryStaff) chooseEnterers(s ballot.Sheet) []enterer {
+func (staff entryStaff) chooseEnterers(s ballot.PaperBallot) []enterer {
 	unit := staff.organiser.Unit
 	preferences := []func(enterer) bool{
 		func(e enterer) bool {
-			return s.State == ballot.SheetDifferent && (e.ID == s.First.By || e.ID == s.Second.By)
+			return s.State == ballot.PaperDifferent && (e.ID == s.First.By || e.ID == s.Second.By)
 		},
 		func(e enterer) bool { return s.IsWitness(e.ID, e.Name) || e.ID == nextDoorEnterer(s) },
 		func(e enterer) bool { return e.paper && s.Channel != ballot.Door },
@@ -121,26 +121,28 @@ func (staff entryStaff) chooseEnterers(s ballot.Sheet) []enterer {
 	return nil
 }
 
-// areAskedWithoutTask reports whether each of the sheets is left to people who hear of it without a task: to helpers
+// areAskedWithoutTask reports whether each of the paper ballots is left to people who hear of it without a task: to
+// helpers
 // whom the organiser has named, or to the witness of a ballot that was taken at the door.
-func (staff entryStaff) areAskedWithoutTask(sheets []ballot.WaitingSheet) bool {
-	return !slices.ContainsFunc(sheets, func(s ballot.WaitingSheet) bool {
-		people := staff.chooseEnterers(s.Sheet)
-		needsTask := func(e enterer) bool { return e.opensBoard() && !wasAskedToWitness(s.Sheet, e.ID) }
+func (staff entryStaff) areAskedWithoutTask(sheets []ballot.WaitingPaper) bool {
+	return !slices.ContainsFunc(sheets, func(s ballot.WaitingPaper) bool {
+		people := staff.chooseEnterers(s.PaperBallot)
+		needsTask := func(e enterer) bool { return e.opensBoard() && !wasAskedToWitness(s.PaperBallot, e.ID) }
 		return len(people) == 0 || slices.ContainsFunc(people, needsTask)
 	})
 }
 
-// chooseHolders returns who may hold the task for some waiting sheets, the preferred one first. These are the posts of
-// the people chosen for a sheet, and then those people by name. If nobody can enter a sheet, it is the organiser, who
+// chooseHolders returns who may hold the task for some waiting paper ballots, the preferred one first. These are the
+// posts of the people chosen for a paper ballot, and then those people by name. If nobody can enter a paper ballot, it
+// is the organiser, who
 // can name somebody or set the ballot aside, or the street if the organiser has made the first entries.
-func (staff entryStaff) chooseHolders(sheets []ballot.WaitingSheet) []procedure.Holder {
+func (staff entryStaff) chooseHolders(sheets []ballot.WaitingPaper) []procedure.Holder {
 	// A task lets its holder and the heads of the holder's unit read the case. Helpers whom the organiser has only
 	// named to enter ballots, and who have no post for this work, therefore get no task.
 	staff.people = slices.DeleteFunc(slices.Clone(staff.people), func(e enterer) bool { return !e.opensBoard() })
 	var posts, named []procedure.Holder
 	for _, s := range sheets {
-		for _, e := range staff.chooseEnterers(s.Sheet) {
+		for _, e := range staff.chooseEnterers(s.PaperBallot) {
 			posts = record.AppendOnce(posts, e.posts...)
 			named = record.AppendOnce(named, e.byName)
 		}
@@ -161,11 +163,11 @@ func (staff entryStaff) chooseHolders(sheets []ballot.WaitingSheet) []procedure.
 }
 
 // reachesFirstEnterer reports whether a task with holder h would go to somebody who has made the first entry of one of
-// the sheets, and may enter none of them.
-func (staff entryStaff) reachesFirstEnterer(h procedure.Holder, sheets []ballot.WaitingSheet) bool {
+// the paper ballots, and may enter none of them.
+func (staff entryStaff) reachesFirstEnterer(h procedure.Holder, sheets []ballot.WaitingPaper) bool {
 	return slices.ContainsFunc(staff.people, func(e enterer) bool {
-		wasFirst := slices.ContainsFunc(sheets, func(s ballot.WaitingSheet) bool { return s.First.By == e.ID })
-		mayEnter := slices.ContainsFunc(sheets, func(s ballot.WaitingSheet) bool { return e.mayEnter(s.Sheet) })
+		wasFirst := slices.ContainsFunc(sheets, func(s ballot.WaitingPaper) bool { return s.First.By == e.ID })
+		mayEnter := slices.ContainsFunc(sheets, func(s ballot.WaitingPaper) bool { return e.mayEnter(s.PaperBallot) })
 		return e.holds(h) && wasFirst && !mayEnter
 	})
 }

@@ -24,16 +24,20 @@ func TestSecondEntryNeverGoesToWhoMadeTheFirst(t *testing.T) {
 	street := person("street", office)
 	canvasser, typist := person("canvasser"), person("typist")
 	canvasser.door, typist.paper = true, true
-	paper := ballot.Sheet{State: ballot.SheetOnce, First: &ballot.Entry{By: "first"}}
+	paper := ballot.PaperBallot{State: ballot.PaperOnce, First: &ballot.Entry{By: "first"}}
 	door := paper
 	door.Channel = ballot.Door
 	door.Witness = "见证人"
 	door.WitnessUser = "canvasser"
-	different := ballot.Sheet{State: ballot.SheetDifferent, First: paper.First, Second: &ballot.Entry{By: "street"}}
+	different := ballot.PaperBallot{
+		State:  ballot.PaperDifferent,
+		First:  paper.First,
+		Second: &ballot.Entry{By: "street"},
+	}
 
 	for name, row := range map[string]struct {
 		people []enterer
-		sheet  ballot.Sheet
+		sheet  ballot.PaperBallot
 		want   procedure.Holder
 	}{
 		"another post of the unit": {
@@ -71,6 +75,6 @@ func TestSecondEntryNeverGoesToWhoMadeTheFirst(t *testing.T) {
 			street:    office,
 			roles:     []procedure.Role{procedure.Witness, directors.Role, secretaries.Role, office.Role},
 		}
-		require.Equal(t, row.want, staff.chooseHolders([]ballot.WaitingSheet{{Sheet: row.sheet}})[0], name)
+		require.Equal(t, row.want, staff.chooseHolders([]ballot.WaitingPaper{{PaperBallot: row.sheet}})[0], name)
 	}
 }

@@ -39,7 +39,7 @@ func (h *Handlers) DoorHomes(ctx context.Context, in *doorHomesInput) (*rest.Rep
 	if err != nil {
 		return nil, err
 	}
-	if !m.poll.TakesSheets() {
+	if !m.poll.TakesPapers() {
 		return nil, procedure.Conflictf(ballot.CodeNotOpen, "待走访住户名单仅可在表决期内查看。")
 	}
 
@@ -47,7 +47,7 @@ func (h *Handlers) DoorHomes(ctx context.Context, in *doorHomesInput) (*rest.Rep
 	if err != nil {
 		return nil, err
 	}
-	sheets, err := h.Store.WaitingSheets(ctx, in.Number, maxSearchedSheets)
+	sheets, err := h.Store.WaitingPapers(ctx, in.Number, maxSearchedSheets)
 	if err != nil {
 		return nil, err
 	}
@@ -61,7 +61,7 @@ func (h *Handlers) DoorHomes(ctx context.Context, in *doorHomesInput) (*rest.Rep
 			No:      v.No,
 			Address: v.Address,
 			Voted:   v.Choice != "",
-			Waiting: slices.ContainsFunc(sheets, func(s ballot.WaitingSheet) bool { return s.Voter == v.No }),
+			Waiting: slices.ContainsFunc(sheets, func(s ballot.WaitingPaper) bool { return s.Voter == v.No }),
 
 			SetAside: v.Uncounted == ballot.UncountedAside,
 		})

@@ -94,7 +94,7 @@ type printSheetsInput struct {
 type sheetsInput struct {
 	PollPath
 	rest.Paging
-	State ballot.SheetState `query:"state" enum:"once,different,counted,aside,late" doc:"the state of the sheets to list; all when left out; late: counted by an entry after the close"`
+	State ballot.PaperState `query:"state" enum:"once,different,counted,aside,late" doc:"the state of the sheets to list; all when left out; late: counted by an entry after the close"`
 }
 
 // SheetInput is one person's entry of a paper ballot.

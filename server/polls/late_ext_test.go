@@ -83,7 +83,7 @@ func TestLateEntryIsSealedAndMarked(t *testing.T) {
 					`"totals"|"verdict"|"forecast"|"choice":"\w|"yes":\{"heads":1|"chance":"(passes|fails)`, body, path)
 			}
 			b := board(w, "director")
-			require.Equal(t, ballot.SheetCounts{Waiting: 1}, b.Sheets)
+			require.Equal(t, ballot.PaperCounts{Waiting: 1}, b.Sheets)
 			require.Equal(t, calendar.DateOf(servertest.Monday).AddDays(7).End().Unix(), b.Poll.EntryUntil.Unix(),
 				"the period ends in the holiday of 中秋节")
 			require.True(t, b.May.Enter)
@@ -97,7 +97,7 @@ func TestLateEntryIsSealedAndMarked(t *testing.T) {
 			require.NoError(t, err)
 			require.EqualValues(t, 2, tally.Agreed)
 			require.Regexp(t, "1 张于截止前收到、截止后录入；共有 1 张", tally.Text)
-			late := servertest.Read[record.Page[ballot.Sheet]](t,
+			late := servertest.Read[record.Page[ballot.PaperBallot]](t,
 				director.Do(http.MethodGet, pollPath+"/sheets?state=late", nil))
 			require.Len(t, late.Items, 1)
 			require.Equal(t, "0003", late.Items[0].Voter)

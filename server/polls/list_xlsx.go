@@ -40,7 +40,7 @@ func (h *Handlers) ListXLSX(ctx context.Context, in *pollsExportInput) (*rest.St
 	}
 
 	units := access.From(ctx).Units()
-	sheet := spreadsheet.Sheet{
+	sheet := spreadsheet.Worksheet{
 		Name:  "表决",
 		Texts: []float64{18, 40, 16, 22, 18, 28, 14, 12, 12, 10, 10, 10, 10, 12, 20, 48, 16, 22, 12},
 		Heads: []any{
@@ -73,7 +73,7 @@ func (h *Handlers) ListXLSX(ctx context.Context, in *pollsExportInput) (*rest.St
 	}
 
 	now := h.Clock.Now().In(calendar.Zone)
-	about := spreadsheet.Sheet{
+	about := spreadsheet.Worksheet{
 		Name:  "说明",
 		Heads: []any{"表决列表"},
 		Texts: []float64{80},
@@ -96,7 +96,7 @@ func (h *Handlers) ListXLSX(ctx context.Context, in *pollsExportInput) (*rest.St
 	}
 
 	title := "表决 " + h.Clock.Today()
-	sheets := spreadsheet.WithCaveat([]spreadsheet.Sheet{sheet, about}, h.describeView(ctx, in.Unit).Partial)
+	sheets := spreadsheet.WithCaveat([]spreadsheet.Worksheet{sheet, about}, h.describeView(ctx, in.Unit).Partial)
 	file, err := rest.Workbook(ctx, title, sheets, "开始", "截止", "期限")
 	if err != nil {
 		return nil, err

@@ -129,7 +129,7 @@ func (h *Handlers) Duties(ctx context.Context, _ *rest.None) (*rest.Reply[record
 				Title: p.Title,
 				Work:  "入户收票",
 				Page:  doorPage(p.Number),
-				Open:  p.TakesSheets(),
+				Open:  p.TakesPapers(),
 			})
 		}
 		if isNamedEnterer(p, me) {
@@ -137,7 +137,7 @@ func (h *Handlers) Duties(ctx context.Context, _ *rest.None) (*rest.Reply[record
 				Title: p.Title,
 				Work:  "录票",
 				Page:  paperPage(p.Number),
-				Open:  p.TakesSheets(),
+				Open:  p.TakesPapers(),
 			})
 		}
 	}
@@ -155,7 +155,7 @@ func (h *Handlers) PaperEntry(ctx context.Context, in *PollPath) (*rest.Reply[Do
 		return nil, err
 	}
 	v := newDoorView(m.poll)
-	sheets, err := h.Store.WaitingSheets(ctx, in.Number, maxSearchedSheets)
+	sheets, err := h.Store.WaitingPapers(ctx, in.Number, maxSearchedSheets)
 	for _, s := range sheets {
 		if s.Channel != ballot.Door && s.Admits(m.actor.User, m.actor.Name) {
 			v.Waiting = append(v.Waiting, s.Voter)

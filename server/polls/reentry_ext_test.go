@@ -22,9 +22,9 @@ func typeSheet(w *pollstest.Voting, by, no, choice, again string) *httptest.Resp
 	return w.As(by).Do(http.MethodPost, samplePollPath+"/sheets", body)
 }
 
-func countSheets(w *pollstest.Voting) ballot.SheetCounts {
+func countSheets(w *pollstest.Voting) ballot.PaperCounts {
 	w.T.Helper()
-	counts, err := w.Polls.SheetCounts(w.T.Context(), servertest.PollNumber)
+	counts, err := w.Polls.PaperCounts(w.T.Context(), servertest.PollNumber)
 	require.NoError(w.T, err)
 	return counts
 }
@@ -83,9 +83,9 @@ func TestReentryIsWithdrawn(t *testing.T) {
 	w := pollstest.VoteWorld(t)
 	servertest.Expect(t, 200, typeSheet(w, "director", "0002", "yes", "录错了"))
 	r := w.As("director").Do(http.MethodPost, samplePollPath+"/sheets/aside", `{"voter":"0002","reason":"原录入无误"}`)
-	require.Equal(t, ballot.SheetCounted, servertest.ReadOK[ballot.Sheet](t, r).State)
+	require.Equal(t, ballot.PaperCounted, servertest.ReadOK[ballot.PaperBallot](t, r).State)
 	require.NotContains(t, r.Body.String(), `"choice":"no"`)
-	require.Equal(t, ballot.SheetCounts{}, countSheets(w))
+	require.Equal(t, ballot.PaperCounts{}, countSheets(w))
 	require.Equal(t, ballot.No, voter(w, "0002").Choice)
 }
 

@@ -55,7 +55,7 @@ func (h *Handlers) routes() []rest.Route {
 		rest.Get("/polls/{number}/sheets/print", "printSheets", access.Organises, "打印表决票",
 			rest.Bind(h.PrintSheets)),
 		rest.Get("/polls/{number}/sheets", "sheets", access.SeesVoters, "纸质票录入", rest.Bind(h.Sheets)),
-		rest.Post("/polls/{number}/sheets", "enterSheet", access.Enters, "录入纸质票", rest.Once(h.EnterSheet)).
+		rest.Post("/polls/{number}/sheets", "enterSheet", access.Enters, "录入纸质票", rest.Once(h.EnterPaper)).
 			Described("由两人分别录入，一致后计入并返回 receipt；此前双方均无法查看对方的录入内容。signed 为签字清单，替代网上票时必填，" +
 				"poll.needs_receipt 时无需提供；again 为已计入的表决票重新录入的原因，两次录入一致前原录入仍然有效，登记不计入即撤回；" +
 				"proxy 为受托人，须在 files 中附委托书。poll.entering 时，截止前收到的表决票可在 entry_until 前录入，已初录的可在开票前复录。"),

@@ -12,18 +12,19 @@ import (
 	"gongzhi/internal/record"
 )
 
-// A paper ballot (a sheet) counts only after a second person has entered it too. A vote has one task for all sheets
-// that wait for this, and who gets the task depends on those sheets. signalSecondEntryTask compares them with the
+// A paper ballot counts only after a second person has entered it too. A vote has one task for all paper ballots
+// that wait for this, and who gets the task depends on those paper ballots. signalSecondEntryTask compares them with
+// the
 // case's tasks, and signals any difference to the workflow. It runs after each entry and with the reminders.
 
 // secondEntryPause is the least time between two such tasks. Two people who enter side by side would otherwise open
 // one for each ballot.
 const secondEntryPause = time.Hour
 
-// sampledSheets is how many waiting sheets decide who holds the task.
-const sampledSheets = 50
+// sampledPapers is how many waiting paper ballots decide who holds the task.
+const sampledPapers = 50
 
-// refreshSecondEntryTask updates a poll's task for second entries after a sheet has changed.
+// refreshSecondEntryTask updates a poll's task for second entries after a paper ballot has changed.
 // A failure is only logged: the reminders repeat it.
 func (h *Handlers) refreshSecondEntryTask(ctx context.Context, m loadedPoll) {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), 5*time.Second)
@@ -35,14 +36,15 @@ func (h *Handlers) refreshSecondEntryTask(ctx context.Context, m loadedPoll) {
 }
 
 // signalSecondEntryTask signals the workflow to open, reassign or close the task for second entries, to match the
-// waiting sheets. It opens or reassigns at most one per secondEntryPause. Outside that pause, justEntered closes even a
+// waiting paper ballots. It opens or reassigns at most one per secondEntryPause. Outside that pause, justEntered closes
+// even a
 // task not yet recorded as open.
 func (h *Handlers) signalSecondEntryTask(ctx context.Context, kase record.Case, p ballot.Poll, justEntered bool) error {
 	if h.Signal == nil {
 		return nil
 	}
 
-	sheets, err := h.Store.WaitingSheets(ctx, p.Number, sampledSheets)
+	sheets, err := h.Store.WaitingPapers(ctx, p.Number, sampledPapers)
 	if err != nil {
 		return err
 	}

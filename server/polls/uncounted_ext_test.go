@@ -48,12 +48,15 @@ func TestOnePersonCannotSetASpoiledBallotAside(t *testing.T) {
 	servertest.RefusedWith(t, post("/sheets/aside", `{"voter":"0001","reason":"涂改"}`), 422, ballot.CodeSheet)
 	require.Equal(t, 422, post("/sheets/aside", `{"voter":"0003","ground":"illegible"}`).Code)
 
-	late := servertest.Read[ballot.Sheet](t, post("/sheets/aside", `{"voter":"0004","ground":"late","reason":"次日交来"}`))
+	late := servertest.Read[ballot.PaperBallot](
+		t,
+		post("/sheets/aside", `{"voter":"0004","ground":"late","reason":"次日交来"}`),
+	)
 	require.Equal(t, "截止后收到：次日交来", late.Aside.Reason)
 
 	require.Equal(t, http.StatusOK, post("/sheets", `{"voter":"0002","choice":"yes","again":"录入有误"}`).Code)
-	restored := servertest.Read[ballot.Sheet](t, post("/sheets/aside", `{"voter":"0002","reason":"原录入无误"}`))
-	require.Equal(t, ballot.SheetCounted, restored.State, "a new entry is withdrawn without a ground")
+	restored := servertest.Read[ballot.PaperBallot](t, post("/sheets/aside", `{"voter":"0002","reason":"原录入无误"}`))
+	require.Equal(t, ballot.PaperCounted, restored.State, "a new entry is withdrawn without a ground")
 }
 
 func TestAVoterSeesThatHisBallotWasHandedIn(t *testing.T) {

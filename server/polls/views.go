@@ -37,7 +37,7 @@ type Board struct {
 	Gaps       []GapView          `json:"gaps,omitempty" doc:"the entries that the ledger lacks since an older copy of the data was opened; no ballot is taken while a gap is not decided"`
 	Next       *NextStep          `json:"next,omitempty" doc:"the next thing that the caller has to do; absent while it is somebody else's turn"`
 	Paper      *Paper             `json:"paper,omitempty" doc:"the notice that the next answer publishes"`
-	Sheets     ballot.SheetCounts `json:"sheets" doc:"the numbers of paper and door ballots that are waiting, late or set aside"`
+	Sheets     ballot.PaperCounts `json:"sheets" doc:"the numbers of paper and door ballots that are waiting, late or set aside"`
 	Canvassers []ballot.Canvasser `json:"canvassers,omitempty" doc:"the people who may take ballots at the door beside the posts that enter them"`
 	Enterers   []ballot.Canvasser `json:"enterers,omitempty" doc:"the people who may enter paper ballots beside the posts that do so"`
 
@@ -193,8 +193,8 @@ type PrintSheet struct {
 
 // SheetResult is the result of entering a paper ballot. Receipt is set if the ballot was accepted.
 type SheetResult struct {
-	Sheet   ballot.Sheet `json:"sheet"`
-	Receipt *ReceiptView `json:"receipt,omitempty"`
+	Sheet   ballot.PaperBallot `json:"sheet"`
+	Receipt *ReceiptView       `json:"receipt,omitempty"`
 }
 
 // ReceiptView is a receipt with the public link that verifies it.
@@ -206,7 +206,7 @@ type ReceiptView struct {
 // DoorResult is the receipt of a ballot from the door, empty until the witness has confirmed it.
 type DoorResult struct {
 	ReceiptView
-	Sheet ballot.Sheet `json:"sheet"`
+	Sheet ballot.PaperBallot `json:"sheet"`
 }
 
 // BallotView is one version of a voter's ballot. What shows the choice is left out while results are hidden.

@@ -40,7 +40,7 @@ func (s *Service) dueTasksXLSX(ctx context.Context, in *boardExportInput) (*rest
 	}
 
 	units := access.From(ctx).Units()
-	sheet := spreadsheet.Sheet{
+	sheet := spreadsheet.Worksheet{
 		Name:  "待办",
 		Texts: []float64{18, 40, 16, 16, 28, 18, 12, 12, 8, 10},
 		Heads: []any{"编号", "标题", "事项", "环节", "等谁", "所属街道", "期限", "情况", "牌", "无人可办"},
@@ -81,7 +81,7 @@ func (s *Service) dueTasksXLSX(ctx context.Context, in *boardExportInput) (*rest
 		column = filter.Last + " 以后到期"
 	}
 
-	about := spreadsheet.Sheet{
+	about := spreadsheet.Worksheet{
 		Name:  "说明",
 		Heads: []any{"期限看板"},
 		Texts: []float64{80},
@@ -106,5 +106,5 @@ func (s *Service) dueTasksXLSX(ctx context.Context, in *boardExportInput) (*rest
 	record.NoteExport(ctx, record.AuditEntry{What: "导出期限看板"}, numbers)
 
 	title := "期限看板 " + today.String()
-	return rest.Workbook(ctx, title, []spreadsheet.Sheet{sheet, about}, "期限")
+	return rest.Workbook(ctx, title, []spreadsheet.Worksheet{sheet, about}, "期限")
 }

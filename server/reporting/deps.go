@@ -43,7 +43,7 @@ func (s *Service) Module() module.Module {
 	return module.Module{
 		Name:    "reporting",
 		Routes:  s.routes(),
-		Schemas: rest.Schemas{Prefixes: map[string]string{rest.PackageOf[indicators.Sheet](): "Indicator"}},
+		Schemas: rest.Schemas{Prefixes: map[string]string{rest.PackageOf[indicators.Scorecard](): "Indicator"}},
 	}
 }
 

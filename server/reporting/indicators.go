@@ -13,14 +13,14 @@ import (
 	"gongzhi/server/rest"
 )
 
-// This file serves performance indicators (指标). Each district defines its own in a "sheet", which is computed for one
+// This file serves performance indicators (指标). Each district defines its own in a scorecard, which is computed for one
 // unit at a time. No route compares units side by side, and none names a person.
 
-// Indicators stores the districts' indicator sheets and counts their sources in the units that a scope oversees.
+// Indicators stores the districts' scorecards and counts their sources in the units that a scope oversees.
 type Indicators interface {
-	IndicatorSheet(ctx context.Context, district string) (indicators.Sheet, error)
-	SaveIndicatorSheet(
-		ctx context.Context, district record.Unit, sheet indicators.Sheet, changes []record.AuditChange,
+	Scorecard(ctx context.Context, district string) (indicators.Scorecard, error)
+	SaveScorecard(
+		ctx context.Context, district record.Unit, scorecard indicators.Scorecard, changes []record.AuditChange,
 	) error
 	IndicatorTally(
 		ctx context.Context, scope record.Scope, of indicators.Source, q indicators.Question,
@@ -45,7 +45,7 @@ type indicatorItemsInput struct {
 	Counts    string `query:"counts" enum:"yes,no" doc:"the choice between the items that count and the others; by default all that were looked at"`
 }
 
-// IndicatorsView is a district's indicator sheet, computed for a unit and a period.
+// IndicatorsView is a district's scorecard, computed for a unit and a period.
 type IndicatorsView struct {
 	Unit        string         `json:"unit"`
 	Name        string         `json:"name"`
@@ -77,12 +77,12 @@ type ScoredIndicator struct {
 	Score  indicators.Score `json:"score"`
 }
 
-// resolveIndicatorQuery returns the requested unit and period, with the district's indicator sheet. The default unit is
+// resolveIndicatorQuery returns the requested unit and period, with the district's scorecard. The default unit is
 // an overseen district, or else the session's own unit. It refuses a unit that lies in no district or that the session
 // does not oversee.
 func (s *Service) resolveIndicatorQuery(
 	ctx context.Context, in IndicatorChoice,
-) (indicators.Question, indicators.Sheet, error) {
+) (indicators.Question, indicators.Scorecard, error) {
 	who := access.From(ctx).Prefer(access.SeesIndicators)
 	units := who.Units()
 	q := indicators.Question{Unit: in.Unit, Now: s.Clock.Now()}
@@ -93,24 +93,24 @@ func (s *Service) resolveIndicatorQuery(
 		}
 	}
 
-	// A city has no sheet: each of its districts measures in its own way.
+	// A city has no scorecard: each of its districts measures in its own way.
 	if q.District = access.DistrictOf(q.Unit, units); q.District == "" || !oversees(who, units[q.Unit]) {
-		return q, indicators.Sheet{}, procedure.Errorf(procedure.NotFound, "unit.not_found",
+		return q, indicators.Scorecard{}, procedure.Errorf(procedure.NotFound, "unit.not_found",
 			"指标按区、街道、社区查看。未找到该单位，或该单位不在您的查看范围内。")
 	}
 	var err error
 	if q.Period, err = indicators.ReadPeriod(in.From, in.To, calendar.DateOf(q.Now)); err != nil {
-		return q, indicators.Sheet{}, err
+		return q, indicators.Scorecard{}, err
 	}
 
-	sheet, err := s.Indicators.IndicatorSheet(ctx, q.District)
-	return q, sheet, err
+	scorecard, err := s.Indicators.Scorecard(ctx, q.District)
+	return q, scorecard, err
 }
 
-// computeIndicators scores every indicator of the district's sheet for one unit and period.
+// computeIndicators scores every indicator of the district's scorecard for one unit and period.
 func (s *Service) computeIndicators(ctx context.Context, in *IndicatorChoice) (*rest.Reply[IndicatorsView], error) {
 	units := access.From(ctx).Units()
-	q, sheet, err := s.resolveIndicatorQuery(ctx, *in)
+	q, scorecard, err := s.resolveIndicatorQuery(ctx, *in)
 	if err != nil {
 		return nil, err
 	}
@@ -123,7 +123,7 @@ func (s *Service) computeIndicators(ctx context.Context, in *IndicatorChoice) (*
 		Communities: countCommunities(units[q.Unit], units),
 		From:        q.Period.First.Start().Format(indicators.MonthLayout),
 		To:          q.Period.Last().Start().Format(indicators.MonthLayout),
-		Default:     sheet.Version == 0,
+		Default:     scorecard.Version == 0,
 		MayChange: slices.Contains(access.Administers.Roles, who.Active.Role) &&
 			access.InArea(units[q.District], who.Area),
 	}
@@ -139,7 +139,7 @@ func (s *Service) computeIndicators(ctx context.Context, in *IndicatorChoice) (*
 		communities = max(communities, 1)
 	}
 
-	for _, system := range sheet.Systems {
+	for _, system := range scorecard.Systems {
 		scored := ScoredSystem{Title: system.Title}
 		for _, one := range system.Indicators {
 			line, err := s.scoreIndicator(ctx, who.Scope, one, q, communities)
@@ -211,12 +211,12 @@ func countCommunities(top record.Unit, units map[string]record.Unit) int {
 func (s *Service) listIndicatorItems(
 	ctx context.Context, in *indicatorItemsInput,
 ) (*rest.Reply[record.Page[indicators.Item]], error) {
-	q, sheet, err := s.resolveIndicatorQuery(ctx, in.IndicatorChoice)
+	q, scorecard, err := s.resolveIndicatorQuery(ctx, in.IndicatorChoice)
 	if err != nil {
 		return nil, err
 	}
 
-	one, known := sheet.Find(in.Indicator)
+	one, known := scorecard.Find(in.Indicator)
 	if !known {
 		return nil, procedure.Errorf(procedure.NotFound, "indicator.not_found",
 			"未找到该指标，其名称可能已修改。请刷新页面。")

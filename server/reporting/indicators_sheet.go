@@ -10,19 +10,19 @@ import (
 	"gongzhi/server/rest"
 )
 
-type indicatorSheetPath struct {
+type scorecardPath struct {
 	District string `path:"district" maxLength:"32" doc:"the code of the district, such as XW in the demo"`
 }
 
-type indicatorSheetInput struct {
+type scorecardInput struct {
 	District string `path:"district" maxLength:"32" doc:"the code of the district, such as XW in the demo"`
-	Body     indicators.Sheet
+	Body     indicators.Scorecard
 }
 
-// IndicatorEditing is the sheet of a district with what its administrator can choose from.
+// IndicatorEditing is the scorecard of a district with what its administrator can choose from.
 type IndicatorEditing struct {
 	Name       string               `json:"name" doc:"the name of the district"`
-	Sheet      indicators.Sheet     `json:"sheet"`
+	Sheet      indicators.Scorecard `json:"sheet"`
 	Default    []indicators.System  `json:"default"`
 	Procedures []IndicatorProcedure `json:"procedures"`
 	Registers  []record.Register    `json:"registers"`
@@ -52,9 +52,9 @@ func (s *Service) findGovernedDistrict(ctx context.Context, code string) (record
 	return u, err
 }
 
-// getIndicatorSheet returns a district's indicator sheet, with the procedures and registers that can be its sources.
-func (s *Service) getIndicatorSheet(
-	ctx context.Context, in *indicatorSheetPath,
+// getScorecard returns a district's scorecard, with the procedures and registers that can be its sources.
+func (s *Service) getScorecard(
+	ctx context.Context, in *scorecardPath,
 ) (*rest.Reply[IndicatorEditing], error) {
 	district, err := s.findGovernedDistrict(ctx, in.District)
 	if err != nil {
@@ -62,7 +62,7 @@ func (s *Service) getIndicatorSheet(
 	}
 
 	v := IndicatorEditing{Name: district.Name, Default: indicators.Default(district.Code).Systems}
-	if v.Sheet, err = s.Indicators.IndicatorSheet(ctx, district.Code); err != nil {
+	if v.Sheet, err = s.Indicators.Scorecard(ctx, district.Code); err != nil {
 		return nil, err
 	}
 	if v.Registers, err = s.Registers.Registers(ctx, record.AllEntries, district.Code); err != nil {
@@ -89,28 +89,28 @@ func (s *Service) getIndicatorSheet(
 	return rest.Answer(v), nil
 }
 
-func (s *Service) saveIndicatorSheet(ctx context.Context, in *indicatorSheetInput) (*rest.Done, error) {
+func (s *Service) saveScorecard(ctx context.Context, in *scorecardInput) (*rest.Done, error) {
 	district, err := s.findGovernedDistrict(ctx, in.District)
 	if err != nil {
 		return nil, err
 	}
 
 	catalog := s.Cases.Catalog()
-	sheet, err := in.Body.Normalize(catalog)
+	scorecard, err := in.Body.Normalize(catalog)
 	if err != nil {
 		return nil, err
 	}
 
-	// The store refuses unless this is still the version that the sheet replaces, so the changes are
+	// The store refuses unless this is still the version that the scorecard replaces, so the changes are
 	// those that take place.
-	before, err := s.Indicators.IndicatorSheet(ctx, district.Code)
+	before, err := s.Indicators.Scorecard(ctx, district.Code)
 	if err != nil {
 		return nil, err
 	}
-	if reflect.DeepEqual(before, sheet) {
+	if reflect.DeepEqual(before, scorecard) {
 		return &rest.Done{}, nil
 	}
 
-	return &rest.Done{}, s.Indicators.SaveIndicatorSheet(ctx, district, sheet,
-		indicators.Changes(before, sheet, catalog))
+	return &rest.Done{}, s.Indicators.SaveScorecard(ctx, district, scorecard,
+		indicators.Changes(before, scorecard, catalog))
 }

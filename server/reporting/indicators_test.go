@@ -143,7 +143,7 @@ func TestIndicatorsOfADeputy(t *testing.T) {
 	require.Equal(t, http.StatusNotFound, w.As("street2").Do(http.MethodGet, "/indicators?unit=0101", nil).Code)
 }
 
-// The default sheet counts a template once the district has published it.
+// The default scorecard counts a template once the district has published it.
 func TestIndicatorsOfAProcedureThatIsNotThere(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
@@ -172,22 +172,27 @@ func TestIndicatorSheet(t *testing.T) {
 	require.Equal(t, e.Default, e.Sheet.Systems)
 	require.Equal(t, storetest.Partners, e.Registers[0].Title)
 	require.Len(t, e.Procedures[0].Stages, 1, "a stage without a choice has no share")
-	sheet := e.Sheet
-	sheet.Systems[0].Indicators[0].Source = indicators.Source{Way: indicators.Cases, Kind: "admission"}
+	scorecard := e.Sheet
+	scorecard.Systems[0].Indicators[0].Source = indicators.Source{Way: indicators.Cases, Kind: "admission"}
 	auditEntries := func() int { return w.Number("SELECT count(*) FROM deeds WHERE kind = 'indicators'") }
 
-	servertest.RefusedWith(t, w.As("street").Do(http.MethodPut, path, sheet), 403, "auth.forbidden")
-	servertest.RefusedWith(t, w.As("admin2").Do(http.MethodPut, path, sheet), 404, "unit.not_found")
+	servertest.RefusedWith(t, w.As("street").Do(http.MethodPut, path, scorecard), 403, "auth.forbidden")
+	servertest.RefusedWith(t, w.As("admin2").Do(http.MethodPut, path, scorecard), 404, "unit.not_found")
 	servertest.RefusedWith(t, w.As("admin2").Do(http.MethodGet, path, nil), 404, "unit.not_found")
 	admin, key := w.As("admin"), servertest.NewKey()
-	servertest.RefusedWith(t, admin.Do(http.MethodPut, "/indicators/sheets/XW-01", sheet), 404, "district.not_found")
-	servertest.RefusedWith(t, admin.Do(http.MethodPut, path, indicators.Sheet{
+	servertest.RefusedWith(
+		t,
+		admin.Do(http.MethodPut, "/indicators/sheets/XW-01", scorecard),
+		404,
+		"district.not_found",
+	)
+	servertest.RefusedWith(t, admin.Do(http.MethodPut, path, indicators.Scorecard{
 		Systems: append(e.Default[:1:1], e.Default[0]),
-	}), 422, indicators.CodeSheet)
+	}), 422, indicators.CodeScorecard)
 	require.True(t, scores(w, "director", "").Default)
 
 	for range 2 {
-		require.Equal(t, http.StatusNoContent, admin.Keyed(key, http.MethodPut, path, sheet).Code)
+		require.Equal(t, http.StatusNoContent, admin.Keyed(key, http.MethodPut, path, scorecard).Code)
 	}
 	require.Equal(t, 1, auditEntries())
 	require.Contains(t, servertest.Ask[string](w, "SELECT changes FROM deeds WHERE kind = 'indicators'"),
@@ -198,13 +203,13 @@ func TestIndicatorSheet(t *testing.T) {
 	require.Contains(t, v.Systems[2].Indicators[2].From, "+ 已超期而尚无", "a saved sheet shows the formula too")
 	require.True(t, scores(w, "stranger", "").Default, "another district")
 
-	servertest.RefusedWith(t, admin.Do(http.MethodPut, path, indicators.Sheet{Systems: e.Default}), 409,
+	servertest.RefusedWith(t, admin.Do(http.MethodPut, path, indicators.Scorecard{Systems: e.Default}), 409,
 		indicators.CodeMoved)
-	sheet.Version = 1
-	require.Equal(t, http.StatusNoContent, admin.Do(http.MethodPut, path, sheet).Code)
+	scorecard.Version = 1
+	require.Equal(t, http.StatusNoContent, admin.Do(http.MethodPut, path, scorecard).Code)
 	require.Equal(t, 1, auditEntries(), "nothing has changed")
 	require.Equal(t, http.StatusNoContent,
-		admin.Do(http.MethodPut, path, indicators.Sheet{Version: 1, Systems: e.Default}).Code)
+		admin.Do(http.MethodPut, path, indicators.Scorecard{Version: 1, Systems: e.Default}).Code)
 	require.Equal(t, 2, auditEntries())
 
 	for district, want := range map[string]int{"XW": 1, "HC": 0} {

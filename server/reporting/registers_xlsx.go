@@ -39,7 +39,7 @@ func (s *Service) registerXLSX(ctx context.Context, in *registerExportInput) (*r
 	}
 
 	columns := all[i].Columns
-	out := spreadsheet.Sheet{Name: "台账"} // not its title, which may hold what the name of a sheet must not
+	out := spreadsheet.Worksheet{Name: "台账"} // not its title, which may hold what the name of a sheet must not
 	dates := []string{"最近记入"}
 	for _, c := range columns {
 		title, width := c.Title, 18.0
@@ -74,7 +74,7 @@ func (s *Service) registerXLSX(ctx context.Context, in *registerExportInput) (*r
 	record.NoteExport(ctx, record.AuditEntry{What: "导出台账", Name: f.Register}, listSourceCases(rows))
 
 	title := f.Register + " " + s.Clock.Today()
-	return rest.Workbook(ctx, title, []spreadsheet.Sheet{out}, dates...)
+	return rest.Workbook(ctx, title, []spreadsheet.Worksheet{out}, dates...)
 }
 
 // listSourceCases returns the numbers of the cases that have written some rows.

@@ -88,7 +88,7 @@ var reportNotes = []string{
 }
 
 // reportSheets returns the sheets of a report. The notes come last, because a workbook opens on its first sheet.
-func reportSheets(view PerformanceView) []spreadsheet.Sheet {
+func reportSheets(view PerformanceView) []spreadsheet.Worksheet {
 	overdue := make(map[string]int, len(view.Units))
 	for _, u := range view.Units {
 		overdue[u.Unit] = u.OverdueNow
@@ -99,7 +99,7 @@ func reportSheets(view PerformanceView) []spreadsheet.Sheet {
 	if view.Figures.Silent > 0 {
 		unanswered = fmt.Sprintf("逾期未反馈 %d 次，", view.Figures.Silent)
 	}
-	about := spreadsheet.Sheet{
+	about := spreadsheet.Worksheet{
 		Name:  "说明",
 		Heads: []any{"效能报表"},
 		Texts: []float64{110},
@@ -117,7 +117,7 @@ func reportSheets(view PerformanceView) []spreadsheet.Sheet {
 		about.Rows = append(about.Rows, []any{note})
 	}
 
-	stages := spreadsheet.Sheet{
+	stages := spreadsheet.Worksheet{
 		Name:  "环节",
 		Texts: []float64{12, 13, 18, 11},
 		Heads: slices.Concat([]any{"事项", "环节", "单位", "法定或规定期限"}, figureHeads, []any{"备注"}),
@@ -135,7 +135,7 @@ func reportSheets(view PerformanceView) []spreadsheet.Sheet {
 		}
 	}
 
-	months := spreadsheet.Sheet{
+	months := spreadsheet.Worksheet{
 		Name:  "按月",
 		Texts: []float64{12},
 		Heads: slices.Concat([]any{"月份", "涉及办件（件）"}, figureHeads, []any{"备注"}),
@@ -145,7 +145,7 @@ func reportSheets(view PerformanceView) []spreadsheet.Sheet {
 		row := slices.Concat([]any{m.Month, m.Cases}, m.Figures.cells(), m.Figures.remark(total))
 		months.Rows = append(months.Rows, row)
 	}
-	units := spreadsheet.Sheet{
+	units := spreadsheet.Worksheet{
 		Name:  "单位",
 		Texts: []float64{28},
 		Heads: append([]any{"单位", "此刻超期未办（件）"}, figureHeads...),
@@ -154,7 +154,7 @@ func reportSheets(view PerformanceView) []spreadsheet.Sheet {
 	for _, u := range view.Units {
 		units.Rows = append(units.Rows, append([]any{u.nameWithStreet(), u.OverdueNow}, u.Figures.cells()...))
 	}
-	waits := spreadsheet.Sheet{
+	waits := spreadsheet.Worksheet{
 		Name:  "等待外部",
 		Texts: []float64{28},
 		Heads: []any{"等谁", "次数", "合计（工作日）", "中位数（工作日）", "九成在几个工作日以内", "最长（工作日）"},
@@ -163,12 +163,20 @@ func reportSheets(view PerformanceView) []spreadsheet.Sheet {
 	for _, w := range view.Waits {
 		waits.Rows = append(waits.Rows, []any{w.AwaitedParty, w.Count, w.Days, w.Median, w.P90, w.Longest})
 	}
-	altered := spreadsheet.Sheet{Name: "事后改动", Texts: []float64{28}, Heads: []any{"期内的改动", "办件（件）"}}
+	altered := spreadsheet.Worksheet{Name: "事后改动", Texts: []float64{28}, Heads: []any{"期内的改动", "办件（件）"}}
 	for _, a := range view.Altered {
 		altered.Rows = append(altered.Rows, []any{record.Alteration(a.How).ExportTitle(), a.Cases})
 	}
 
-	return []spreadsheet.Sheet{stages, months, units, waits, altered, about, warnedPaymentsSheet(view.WarnedPayments)}
+	return []spreadsheet.Worksheet{
+		stages,
+		months,
+		units,
+		waits,
+		altered,
+		about,
+		warnedPaymentsSheet(view.WarnedPayments),
+	}
 }
 
 func (u UnitFigures) nameWithStreet() string {

@@ -48,8 +48,8 @@ func (s *Service) routes() []rest.Route {
 		rest.Get("/indicators", "indicators", access.Sees, "单位指标", rest.Bind(s.computeIndicators)),
 		rest.Get("/indicators/items", "indicatorItems", access.Sees, "指标数据来源", rest.Bind(s.listIndicatorItems)),
 		rest.Get("/indicators/sheets/{district}", "indicatorSheet", access.Administers, "区级指标设置",
-			rest.Bind(s.getIndicatorSheet)),
+			rest.Bind(s.getScorecard)),
 		rest.Put("/indicators/sheets/{district}", "saveIndicatorSheet", access.Administers, "修改指标",
-			rest.Once(s.saveIndicatorSheet)),
+			rest.Once(s.saveScorecard)),
 	}
 }

@@ -35,8 +35,8 @@ func showsContractsOf(unit string, units map[string]record.Unit, scope record.Sc
 	return seesUnit && isChosen && f.Kind == ""
 }
 
-func warnedPaymentsSheet(list []record.WarnedPayment) spreadsheet.Sheet {
-	sheet := spreadsheet.Sheet{
+func warnedPaymentsSheet(list []record.WarnedPayment) spreadsheet.Worksheet {
+	sheet := spreadsheet.Worksheet{
 		Name:  "有疑点的付款",
 		Texts: []float64{12, 18, 36, 20, 80},
 		Heads: []any{"登记日期", "办件编号", "办件或者合同", "付款人", "疑点"},

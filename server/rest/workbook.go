@@ -8,7 +8,7 @@ import (
 )
 
 // Workbook returns the download of an export, whose name and printed pages have the title. See table.Workbook.
-func Workbook(ctx context.Context, title string, sheets []spreadsheet.Sheet, dateHeads ...string) (*Stream, error) {
+func Workbook(ctx context.Context, title string, sheets []spreadsheet.Worksheet, dateHeads ...string) (*Stream, error) {
 	if SiteOf(ctx).Training {
 		title += training.Mark
 	}

@@ -257,7 +257,7 @@ func (v preview) file() ([]byte, error) {
 		cells := slicex.Map(rows, func(row []string) []any {
 			return slicex.Map(row, func(text string) any { return text })
 		})
-		return spreadsheet.Workbook("名册", []spreadsheet.Sheet{{Name: "名册", Heads: cells[0], Rows: cells[1:]}})
+		return spreadsheet.Workbook("名册", []spreadsheet.Worksheet{{Name: "名册", Heads: cells[0], Rows: cells[1:]}})
 	}
 
 	var file bytes.Buffer

@@ -20,13 +20,13 @@ import (
 
 // sheetsOfManyWidths returns sheets of narrow and of wide columns, which grow from less than one page to several.
 // Some exports get their columns from a district's data, so no list of real exports would be complete.
-func sheetsOfManyWidths() (sheets []spreadsheet.Sheet) {
+func sheetsOfManyWidths() (sheets []spreadsheet.Worksheet) {
 	for _, width := range []int{10, 18, 30, 60} {
 		for total := 120; total <= 480; total += 60 {
 			columns := total / width
 			row := slices.Repeat([]any{"听雨花园外墙保温改造"}, columns)
 			row[0] = "甲"
-			sheets = append(sheets, spreadsheet.Sheet{
+			sheets = append(sheets, spreadsheet.Worksheet{
 				Name:  fmt.Sprintf("%d×%d", columns, width),
 				Texts: slices.Repeat([]float64{float64(width)}, columns),
 				Heads: slices.Repeat([]any{"栏目"}, columns),

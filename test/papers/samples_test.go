@@ -121,7 +121,7 @@ var lastLists = map[string]string{"approval": "Opinions", "election.filing": "Me
 // longSamples returns values with which a paper has long tally grids, or ends in a long paragraph, row or table.
 func longSamples(k document.Kind) (all []any) {
 	switch sample := k.Sample.(type) {
-	case noticedoc.Sheet:
+	case noticedoc.Placeholders:
 		text := strings.Repeat("表决结果在小区内公布。", 15)
 		for _, ending := range []noticedoc.Part{
 			{Text: text},

@@ -29,7 +29,7 @@ type people struct {
 	Found      []ballot.Voter
 	Objections []ballot.Objection
 	Papers     map[int]ballot.Papers
-	Sheets     []ballot.Sheet
+	Sheets     []ballot.PaperBallot
 	Electors   []electorate.Elector
 	Elected    []electorate.Elector // found by a part of their homes
 	Namesakes  []elections.RollLine
@@ -97,7 +97,7 @@ func saveRolls(t *testing.T, bundle bundle) {
 		{Number: voteOf, Voter: "0001", Choice: ballot.Yes, Channel: ballot.Web, Request: "r1", Proxy: "示例-户主9"},
 	}, clock)
 	require.NoError(t, accepted[0].Err)
-	_, _, err = bundle.EnterSheet(ctx, ballot.Cast{
+	_, _, err = bundle.EnterPaper(ctx, ballot.Cast{
 		Number:  voteOf,
 		Voter:   "0002",
 		Choice:  ballot.No,

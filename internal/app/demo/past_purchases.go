@@ -111,7 +111,7 @@ func (a *agenda) planGrants() {
 	a.planInWeek(18, p.attachStep(buyerLogin, grant.Screening.Name, procedure.Submit, f))
 	for _, judge := range []string{"示例-岑评", "示例-卞评", "示例-邵评"} {
 		f.Judges = append(f.Judges, grant.Judge{Name: judge})
-		f.Sheets = append(f.Sheets, purchases.Sheet{Expert: judge, Bidder: who, Marks: "52 33", Total: "85"})
+		f.Sheets = append(f.Sheets, purchases.ScoreSheet{Expert: judge, Bidder: who, Marks: "52 33", Total: "85"})
 	}
 	a.planInWeek(18, p.attachStep(buyerLogin, grant.Review.Name, procedure.Submit, f))
 	f.Grants = []grant.Grant{{Name: who, Points: "85.00", Fen: 50_000_00}}

@@ -54,7 +54,7 @@ func (b *buyer) fillEvaluation() {
 
 	for _, judge := range b.form.Judges {
 		for i, marks := range [][2]string{{"46.2 30", "76.2"}, {"43.5 30", "73.5"}, {"44.6 30", "74.6"}} {
-			b.form.Sheets = append(b.form.Sheets, purchases.Sheet{
+			b.form.Sheets = append(b.form.Sheets, purchases.ScoreSheet{
 				Expert: judge.Name,
 				Bidder: b.form.Asked[i],
 				Marks:  marks[0],

@@ -249,7 +249,7 @@ func (s Service) FillNotice(ctx context.Context, n record.Notice, link string) (
 		return nil, err
 	}
 
-	sheet, err := noticedoc.SheetOf(n, units, link)
+	sheet, err := noticedoc.PlaceholdersOf(n, units, link)
 	if err != nil {
 		return nil, err
 	}

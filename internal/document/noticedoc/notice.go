@@ -20,8 +20,8 @@ import (
 //go:embed notice.txt
 var template string
 
-// Sheet holds the placeholders of a notice.
-type Sheet struct {
+// Placeholders holds the placeholders of a notice.
+type Placeholders struct {
 	Series string         `doc:"文头" help:"红线上方的红色文字，如“潮声社区第7届居民委员会换届选举公告”；非系列公告为空"`
 	No     string         `doc:"期号" help:"系列公告中的序号，如 2-1"`
 	Title  string         `doc:"标题,required" help:"公告的标题"`
@@ -32,7 +32,7 @@ type Sheet struct {
 }
 
 // IssuerName returns the body that has published the notice.
-func (s Sheet) IssuerName() string { return s.Signed }
+func (s Placeholders) IssuerName() string { return s.Signed }
 
 // Part is a block as a template sees it: exactly one field is set.
 type Part struct {
@@ -52,7 +52,7 @@ type Line struct {
 // Kind returns the document kind that prints a case's notices. link returns the public page of a notice, or "" if it
 // has none. Notices are archived as texts, which can be redacted, so their Word files are not archived.
 func Kind(link func(context.Context, document.Case, record.Notice) string) document.Kind {
-	sample, _ := SheetOf(
+	sample, _ := PlaceholdersOf(
 		record.Notice{
 			Series: "示例社区第 7 届居民委员会换届选举公告",
 			No:     "9",
@@ -69,7 +69,7 @@ func Kind(link func(context.Context, document.Case, record.Notice) string) docum
 		nil,
 		"https://example.org/gs",
 	) // a short link fits into a code
-	return document.Define(document.Spec[Sheet]{
+	return document.Define(document.Spec[Placeholders]{
 		Key:           "notice",
 		Title:         "公告",
 		NotesReadings: true,
@@ -77,13 +77,15 @@ func Kind(link func(context.Context, document.Case, record.Notice) string) docum
 		Sample:        sample,
 		OnePage:       true,
 		NoArchive:     true,
-		List: func(_ context.Context, c document.Case) (all []document.Document[Sheet], _ error) {
+		List: func(_ context.Context, c document.Case) (all []document.Document[Placeholders], _ error) {
 			for _, n := range c.Notices {
-				all = append(all, document.Document[Sheet]{
+				all = append(all, document.Document[Placeholders]{
 					ID:    DocumentID(n),
 					Title: n.Title + n.TitleMark(),
 					At:    n.From,
-					Data:  func(ctx context.Context) (Sheet, error) { return SheetOf(n, c.Units, link(ctx, c, n)) },
+					Data: func(ctx context.Context) (Placeholders, error) {
+						return PlaceholdersOf(n, c.Units, link(ctx, c, n))
+					},
 				})
 			}
 			return all, nil
@@ -94,11 +96,12 @@ func Kind(link func(context.Context, document.Case, record.Notice) string) docum
 // DocumentID returns the id of a notice among the documents of its case.
 func DocumentID(n record.Notice) string { return strings.TrimPrefix(n.ID, n.Case+".") }
 
-// SheetOf returns the placeholder values of a notice, with a QR code if link is set. A notice without an issuer is
+// PlaceholdersOf returns the placeholder values of a notice, with a QR code if link is set. A notice without an issuer
+// is
 // signed with the name that the district had when it was posted.
-func SheetOf(n record.Notice, units record.Tree, link string) (s Sheet, err error) {
+func PlaceholdersOf(n record.Notice, units record.Tree, link string) (s Placeholders, err error) {
 	const widest = 12 // half characters of a name that stands in a row of four
-	s = Sheet{
+	s = Placeholders{
 		Series: blocks.RemoveDigitSpaces(n.Series),
 		No:     n.No,
 		Title:  cmp.Or(n.Subject, n.Title) + n.TitleMark(),

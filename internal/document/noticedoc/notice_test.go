@@ -29,7 +29,7 @@ func TestNoticeOnPaper(t *testing.T) {
 
 	const body = "第7届换届选举公告\n第2-1号\n名单\n一、说明\n名单如下：\n甲 | 乙 | 丙 | 丁\n戊 |  |  | \n主任 | 甲\n委员 | 乙\n一个很长很长的单位 | 另一个\n"
 	for link, code := range map[string]string{"": "", "https://vote.example/gs/1": "扫码查看全部公告"} {
-		sheet, err := SheetOf(n, units, link)
+		sheet, err := PlaceholdersOf(n, units, link)
 		require.NoError(t, err)
 		file := documenttest.Fill(t, Kind(nil), nil, sheet)
 		require.Equal(t, body+code+" |  | 星梧区\n2026年11月22日",

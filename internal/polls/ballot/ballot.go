@@ -151,8 +151,8 @@ type Canvasser struct {
 	Name string `json:"name" doc:"the person's name, for display"`
 }
 
-// TakesSheets reports whether paper and door ballots can be entered or set aside.
-func (p Poll) TakesSheets() bool { return p.State == Open || (p.State == Closed && p.Entering) }
+// TakesPapers reports whether paper and door ballots can be entered or set aside.
+func (p Poll) TakesPapers() bool { return p.State == Open || (p.State == Closed && p.Entering) }
 
 // Result is the result of the count. The verdict has every test's fraction.
 type Result struct {
@@ -211,8 +211,8 @@ type Channel string
 // The channels.
 const (
 	Web   Channel = "web"   // personal code
-	Paper Channel = "paper" // numbered sheet, entered twice by two people
-	Door  Channel = "door"  // 入户: photo of the signed sheet, and a witness
+	Paper Channel = "paper" // numbered paper ballot, entered twice by two people
+	Door  Channel = "door"  // 入户: photo of the signed paper, and a witness
 )
 
 // Label returns the channel in Chinese.
@@ -274,7 +274,7 @@ const WhoVotesAfterSale = "本次表决以已确定的清册为准，此后房�
 
 // Voter is one entry of the frozen roll, entitled to one ballot.
 type Voter struct {
-	No        string       `json:"no"`        // number of the ballot sheet: 0001
+	No        string       `json:"no"`        // number of the ballot paper: 0001
 	Pseudonym string       `json:"pseudonym"` // stands for the voter in the ledger
 	Key       string       `json:"key"`       // code of the voter's first unit
 	Units     []string     `json:"units"`
@@ -290,7 +290,7 @@ type Voter struct {
 	Choice  Choice  `json:"choice,omitempty"` // empty: no ballot
 	Channel Channel `json:"channel,omitempty"`
 	N       int     `json:"n,omitempty"`      // its position among the voter's ballots, from 1
-	Signed  bool    `json:"signed,omitempty"` // has signed for a ballot sheet, or opened the page with the code
+	Signed  bool    `json:"signed,omitempty"` // has signed for a ballot paper, or opened the page with the code
 	// Uncounted is read from the voter's paper ballot.
 	Uncounted Uncounted `json:"-"`
 }
@@ -317,7 +317,7 @@ type Cast struct {
 	Second procedure.Actor `json:"second"`
 	// who votes for the voter: the agent's voter number, or name if not a voter
 	Proxy string   `json:"proxy,omitempty"`
-	Files []string `json:"files,omitempty"` // photo of the sheet, mandate
+	Files []string `json:"files,omitempty"` // photo of the paper ballot, mandate
 	// version of the notice about personal data that the voter was shown
 	Notice int    `json:"notice,omitempty"`
 	Signed string `json:"signed,omitempty"` // the signed list (签字清单) that lets paper replace a web ballot

@@ -72,7 +72,8 @@ type exportLate struct {
 	Ballots int64 `json:"ballots"`
 }
 
-// includeReplaced extends the mark over the late leaves that Result.Late does not count: a sheet that was entered twice
+// includeReplaced extends the mark over the late leaves that Result.Late does not count: a paper ballot that was
+// entered twice
 // after the close has two. It does nothing if l is nil.
 func (l *exportLate) includeReplaced(ctx context.Context, r Reader, poll Poll) error {
 	for l != nil && l.From > 0 {

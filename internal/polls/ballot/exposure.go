@@ -66,7 +66,7 @@ func (p Poll) Risk() string {
 }
 
 // Disclosure tells voters what the published result reveals about their choice. The notice, the letter, the ballot
-// sheet and the voter's page all show it.
+// paper ballot and the voter's page all show it.
 func (p Poll) Disclosure() string {
 	if p.Platform != "" {
 		return p.describePublishedData()

@@ -34,7 +34,7 @@ type Papers struct {
 	Second procedure.Actor // who read the paper again, or the witness at the door
 	Proxy  string
 	Notice int      // version of the notice about personal data that the voter was shown
-	Files  []string // the sheet, the mandate, the signed list
+	Files  []string // the paper ballot, the mandate, the signed list
 }
 
 // LetterRun is one print run of letters with personal codes: who printed them, when, and for whom. Consecutive pages

@@ -52,14 +52,14 @@ func CheckPrecondition(ctx context.Context, r Reader, number string, on procedur
 		return CheckObjectionUpheld(ctx, r, number)
 	case voting.OnSheets:
 		p, err := r.Poll(ctx, number)
-		if err != nil || !p.TakesSheets() {
+		if err != nil || !p.TakesPapers() {
 			return err
 		}
-		sheets, err := r.SheetCounts(ctx, number)
+		sheets, err := r.PaperCounts(ctx, number)
 		if err != nil {
 			return err
 		}
-		return CheckNoSheetsWaiting(sheets.Waiting)
+		return CheckNoPapersWaiting(sheets.Waiting)
 	}
 	return nil
 }

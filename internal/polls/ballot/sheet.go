@@ -8,30 +8,32 @@ import (
 	"gongzhi/internal/procedure"
 )
 
-// Sheet is one voter's paper ballot with its entries. Two people each type it in, and it counts once their entries
+// PaperBallot is one voter's paper ballot with its entries. Two people each type it in, and it counts once their
+// entries
 // agree. A door ballot is one that was collected at the voter's home.
-type Sheet struct {
+type PaperBallot struct {
 	Voter   string     `json:"voter"`
 	Channel Channel    `json:"channel,omitempty"` // door, or empty for paper that was handed in
 	First   *Entry     `json:"first"`
 	Second  *Entry     `json:"second,omitempty"`
-	State   SheetState `json:"state"`
+	State   PaperState `json:"state"`
 	Files   []string   `json:"files,omitempty"`
 	Past    []Entry    `json:"past,omitempty"` // earlier entries that were replaced, oldest first
 	// Witness is the name of the person who must be one of the two at the door. WitnessUser is the account; it is empty
-	// where a request gave only a name that several have, and in sheets of earlier releases.
+	// where a request gave only a name that several have, and in paper ballots of earlier releases.
 	Witness     string    `json:"witness,omitempty"`
 	WitnessUser string    `json:"witness_user,omitempty"`
 	Received    time.Time `json:"received,omitzero"`
 	Late        bool      `json:"late,omitempty" doc:"whether the ballot was counted by an entry after the close"`
 	Aside       *Aside    `json:"aside,omitempty"`
 	// Earlier are the times it was set aside or counted before it was entered anew, oldest first.
-	Earlier []EarlierSheet `json:"former,omitempty"`
+	Earlier []EarlierPaper `json:"former,omitempty"`
 }
 
-// EarlierSheet is what a sheet had when it was set aside, or when its counted ballot was found to be miskeyed. Its
+// EarlierPaper is what a paper ballot had when it was set aside, or when its counted ballot was found to be miskeyed.
+// Its
 // entries are without their choices.
-type EarlierSheet struct {
+type EarlierPaper struct {
 	Aside   Aside    `json:"aside"`
 	Entries []Entry  `json:"entries,omitempty"`
 	Files   []string `json:"files,omitempty"`
@@ -57,49 +59,52 @@ type Entry struct {
 	At     time.Time `json:"at"`
 }
 
-// SheetState is the progress of a paper ballot through double entry.
-type SheetState string
+// PaperState is the progress of a paper ballot through double entry.
+type PaperState string
 
-// The states of a sheet.
+// The states of a paper ballot.
 const (
-	SheetOnce      SheetState = "once"      // waits for the second person
-	SheetDifferent SheetState = "different" // the two read different things: blocked until both have entered it anew
-	SheetCounted   SheetState = "counted"
-	SheetAside     SheetState = "aside" // does not count, unless it is entered anew
+	PaperOnce      PaperState = "once"      // waits for the second person
+	PaperDifferent PaperState = "different" // the two read different things: blocked until both have entered it anew
+	PaperCounted   PaperState = "counted"
+	PaperAside     PaperState = "aside" // does not count, unless it is entered anew
 )
 
-// SheetLate is no state. As a filter it selects the counted sheets that were entered after the close.
-const SheetLate SheetState = "late"
+// PaperLate is no state. As a filter it selects the counted paper ballots that were entered after the close.
+const PaperLate PaperState = "late"
 
-// Waiting reports whether the sheet is neither counted nor set aside, although somebody has entered it.
-func (s Sheet) Waiting() bool { return s.State == SheetOnce || s.State == SheetDifferent }
+// Waiting reports whether the paper ballot is neither counted nor set aside, although somebody has entered it.
+func (s PaperBallot) Waiting() bool { return s.State == PaperOnce || s.State == PaperDifferent }
 
-// IsWitness reports whether a person is the witness of a door ballot. If the sheet has no account of the witness, it
+// IsWitness reports whether a person is the witness of a door ballot. If the paper ballot has no account of the
+// witness, it
 // compares name instead of user, ignoring a qualifier that tells namesakes apart: 张伟（区财政局）.
-func (s Sheet) IsWitness(user, name string) bool {
+func (s PaperBallot) IsWitness(user, name string) bool {
 	if s.WitnessUser != "" {
 		return user == s.WitnessUser
 	}
 	return s.Witness != "" && (name == s.Witness || strings.HasPrefix(name, s.Witness+"（"))
 }
 
-// Admits reports whether a user may make the sheet's next entry. The second entry must be by another person than the
+// Admits reports whether a user may make the paper ballot's next entry. The second entry must be by another person than
+// the
 // first and, for a door ballot, one of the two must be by the witness.
-func (s Sheet) Admits(user, name string) bool {
-	if s.State != SheetOnce {
-		return s.State != SheetCounted
+func (s PaperBallot) Admits(user, name string) bool {
+	if s.State != PaperOnce {
+		return s.State != PaperCounted
 	}
 	return user != s.First.By && (s.Witness == "" || s.IsWitness(user, name) || s.IsWitness(s.First.By, s.First.Name))
 }
 
-// WasEntered reports whether anybody has ever entered the sheet.
-func (s Sheet) WasEntered() bool {
-	return s.First != nil || slices.ContainsFunc(s.Earlier, func(f EarlierSheet) bool { return len(f.Entries) > 0 })
+// WasEntered reports whether anybody has ever entered the paper ballot.
+func (s PaperBallot) WasEntered() bool {
+	return s.First != nil || slices.ContainsFunc(s.Earlier, func(f EarlierPaper) bool { return len(f.Entries) > 0 })
 }
 
-// History returns an EarlierSheet, without choices or proxies, for each time that the sheet was set aside, including
+// History returns an EarlierSheet, without choices or proxies, for each time that the paper ballot was set aside,
+// including
 // now, oldest first.
-func (s Sheet) History() []EarlierSheet {
+func (s PaperBallot) History() []EarlierPaper {
 	if s.Aside == nil {
 		return s.Earlier
 	}
@@ -112,27 +117,27 @@ func (s Sheet) History() []EarlierSheet {
 	for i := range entries {
 		entries[i].Choice, entries[i].Proxy = "", ""
 	}
-	return append(slices.Clip(s.Earlier), EarlierSheet{Aside: *s.Aside, Entries: entries, Files: s.Files})
+	return append(slices.Clip(s.Earlier), EarlierPaper{Aside: *s.Aside, Entries: entries, Files: s.Files})
 }
 
-// SheetCounts counts the paper and door ballots of a poll that need attention.
-type SheetCounts struct {
+// PaperCounts counts the paper and door ballots of a poll that need attention.
+type PaperCounts struct {
 	Waiting  int64 `json:"waiting" doc:"the number of ballots that were entered once, or twice with a difference; they hold up the count"`
 	Late     int64 `json:"late" doc:"the number of ballots that were received in time, and entered after the close"`
 	SetAside int64 `json:"set_aside" doc:"the number of paper and door ballots that were set aside, and do not count"`
 }
 
-// WaitingSheet is a sheet that holds up the count, with the actor of its first entry.
-type WaitingSheet struct {
-	Sheet
+// WaitingPaper is a paper ballot that holds up the count, with the actor of its first entry.
+type WaitingPaper struct {
+	PaperBallot
 	By procedure.Actor
 }
 
 // CodeWaiting refuses to count while a paper ballot waits for its second entry.
 const CodeWaiting = "poll.sheets_waiting"
 
-// CheckNoSheetsWaiting returns the refusal to count while n paper ballots wait, or nil if none does.
-func CheckNoSheetsWaiting(n int64) error {
+// CheckNoPapersWaiting returns the refusal to count while n paper ballots wait, or nil if none does.
+func CheckNoPapersWaiting(n int64) error {
 	if n == 0 {
 		return nil
 	}

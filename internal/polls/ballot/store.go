@@ -100,8 +100,8 @@ type Reader interface {
 	// Gaps returns the gaps in the ledger, oldest first.
 	Gaps(ctx context.Context, number string) ([]Gap, error)
 	// Sheets returns the paper ballots in a state, ordered by voter number.
-	Sheets(ctx context.Context, number string, state SheetState, after string, limit int) ([]Sheet, error)
-	SheetCounts(ctx context.Context, number string) (SheetCounts, error)
+	Sheets(ctx context.Context, number string, state PaperState, after string, limit int) ([]PaperBallot, error)
+	PaperCounts(ctx context.Context, number string) (PaperCounts, error)
 	// ReceivedPaper weighs the ballots that have come and are not counted yet.
 	ReceivedPaper(ctx context.Context, p Poll) (ReceivedPaper, error)
 	// WeighUncounted sums the voters who have handed in a ballot, and have none that counts.

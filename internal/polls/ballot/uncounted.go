@@ -36,12 +36,12 @@ func (u Uncounted) Label() string {
 	return map[Uncounted]string{UncountedWaiting: "已交票，待复录", UncountedAside: "已交票，未计入"}[u]
 }
 
-// Uncounted returns what the sheet means for a voter who has no ballot that counts.
-func (s Sheet) Uncounted() Uncounted {
+// Uncounted returns what the paper ballot means for a voter who has no ballot that counts.
+func (s PaperBallot) Uncounted() Uncounted {
 	switch {
 	case s.Waiting():
 		return UncountedWaiting
-	case s.State == SheetAside && !s.IsOnlyMistyped():
+	case s.State == PaperAside && !s.IsOnlyMistyped():
 		return UncountedAside
 	}
 	return ""

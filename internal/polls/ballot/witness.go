@@ -106,7 +106,7 @@ func (c Courier) claimDueSendings(ctx context.Context, number string, now, until
 		if i := slices.IndexFunc(sendings, func(known Sent) bool { return known.Witness == w.Name }); i >= 0 {
 			s = sendings[i]
 		}
-		atOnce := !poll.TakesSheets() && s.Failures == 0
+		atOnce := !poll.TakesPapers() && s.Failures == 0
 		if (s.At != nil && s.Size == last[0].Size) || (now.Before(s.Next) && !atOnce) {
 			continue
 		}

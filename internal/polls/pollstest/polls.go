@@ -203,7 +203,7 @@ func (v *Voting) Votes(no string, c ballot.Choice) ballot.Receipt {
 func (v *Voting) Hands(no string, c ballot.Choice) {
 	v.T.Helper()
 	for by, name := range map[string]string{"director": "示例-郑八", "street": "示例-周六"} {
-		_, _, err := v.Polls.EnterSheet(v.T.Context(), ballot.Cast{
+		_, _, err := v.Polls.EnterPaper(v.T.Context(), ballot.Cast{
 			Number:  servertest.PollNumber,
 			Voter:   no,
 			Choice:  c,

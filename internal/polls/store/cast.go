@@ -155,7 +155,8 @@ func validateCast(c ballot.Cast) error {
 	return nil
 }
 
-// checkAttestation requires two people for a paper ballot, a witness and a photo of the signed sheet for a door ballot,
+// checkAttestation requires two people for a paper ballot, a witness and a photo of the signed paper for a door
+// ballot,
 // and a mandate for either if it is cast by proxy.
 func checkAttestation(c ballot.Cast) error {
 	twoPeople := c.By.User != "" && c.Second.User != "" && c.By.User != c.Second.User
@@ -376,7 +377,7 @@ func (w *Writer) MarkSigned(ctx context.Context, number, voter string, clock fun
 		}
 		err = row.checkVotingWindow(row.notBeforeLastLeaf(now))
 		if err != nil && row.State != string(ballot.Preparing) && db.Micros(now) >= row.Opens {
-			return err // sheets are handed out, and signed for, before the window too
+			return err // paper ballots are handed out, and signed for, before the window too
 		}
 
 		v, err := loadVoterRow[voterRow](tx, number, voter)

@@ -22,7 +22,7 @@ func testPollWindow(t *testing.T, b bundle) {
 	_, err := cast(t, b, web(poll, 1, ballot.Yes, "early"), within)
 	storetest.Refused(t, err, ballot.CodeNotOpen)
 	require.NoError(t, b.OpenPoll(ctx, poll, opens, closes))
-	_, _, err = b.EnterSheet(ctx, sheet(onPaper, 10, ballot.Yes, reader1, "first"), within)
+	_, _, err = b.EnterPaper(ctx, sheet(onPaper, 10, ballot.Yes, reader1, "first"), within)
 	require.NoError(t, err)
 
 	for i, tc := range []struct {
@@ -38,7 +38,7 @@ func testPollWindow(t *testing.T, b bundle) {
 		{closes.Add(time.Millisecond), ballot.CodeOver},
 	} {
 		_, byWeb := cast(t, b, web(poll, i+1, ballot.Yes, "r"+tc.at.String()), at(tc.at))
-		_, _, byPaper := b.EnterSheet(ctx, sheet(onPaper, i+1, ballot.Yes, reader1, "r"+tc.at.String()), at(tc.at))
+		_, _, byPaper := b.EnterPaper(ctx, sheet(onPaper, i+1, ballot.Yes, reader1, "r"+tc.at.String()), at(tc.at))
 		for _, err := range []error{byWeb, byPaper} {
 			if tc.code == "" {
 				require.NoError(t, err, tc.at)
@@ -49,7 +49,7 @@ func testPollWindow(t *testing.T, b bundle) {
 		}
 	}
 
-	_, _, err = b.EnterSheet(ctx, sheet(onPaper, 10, ballot.Yes, reader2, "second"), at(closes))
+	_, _, err = b.EnterPaper(ctx, sheet(onPaper, 10, ballot.Yes, reader2, "second"), at(closes))
 	storetest.Refused(t, err, ballot.CodeOver) // the first reading was in time
 	require.Zero(t, exact(t, b, onPaper).Yes)
 	require.NoError(t, b.MarkSigned(ctx, poll, "0008", at(opens.Add(-time.Hour))),
@@ -223,14 +223,14 @@ func checkReplacements(
 		c.Second = procedure.Actor{}
 		c.Files = nil
 		uploads(t, b, c)
-		_, _, err := b.EnterSheet(t.Context(), c, within)
+		_, _, err := b.EnterPaper(t.Context(), c, within)
 		if err != nil {
 			return err
 		}
 		c.By = reader2
 		c.Signed = ""
 		c.Request = c.Request + " again"
-		_, _, err = b.EnterSheet(t.Context(), c, within)
+		_, _, err = b.EnterPaper(t.Context(), c, within)
 		return err
 	}
 
@@ -322,15 +322,15 @@ func testPollProxy(t *testing.T, bundle bundle) {
 	refuses(t, bundle, bare, ballot.CodeProxy)
 	onPaper := sheet(poll, 11, ballot.Yes, reader1, "paper 1")
 	onPaper.Proxy = "示例-周"
-	_, _, err := bundle.EnterSheet(ctx, onPaper, within)
+	_, _, err := bundle.EnterPaper(ctx, onPaper, within)
 	storetest.Refused(t, err, ballot.CodeProxy)
 	onPaper.Files = []string{"mandate of 9"}
 	uploads(t, bundle, onPaper)
-	_, _, err = bundle.EnterSheet(ctx, onPaper, within)
+	_, _, err = bundle.EnterPaper(ctx, onPaper, within)
 	require.NoError(t, err)
 	onPaper.By, onPaper.Request = reader2, "paper 2"
 	onPaper.Files = nil
-	_, receipt, err := bundle.EnterSheet(ctx, onPaper, within)
+	_, receipt, err := bundle.EnterPaper(ctx, onPaper, within)
 	require.NoError(t, err)
 	require.NotNil(t, receipt)
 
@@ -366,49 +366,49 @@ func testPollSheets(t *testing.T, bundle bundle) {
 	openPoll(t, bundle, terms(poll), 10)
 	enter := func(
 		voter int, choice ballot.Choice, by procedure.Actor, request string,
-	) (ballot.Sheet, *ballot.Receipt, error) {
+	) (ballot.PaperBallot, *ballot.Receipt, error) {
 		c := sheet(poll, voter, choice, by, request)
 		c.Files = []string{"scan " + request}
 		uploads(t, bundle, c)
-		return bundle.EnterSheet(ctx, c, within)
+		return bundle.EnterPaper(ctx, c, within)
 	}
-	is := func(want ballot.SheetState) func(ballot.Sheet, *ballot.Receipt, error) *ballot.Receipt {
-		return func(s ballot.Sheet, r *ballot.Receipt, err error) *ballot.Receipt {
+	is := func(want ballot.PaperState) func(ballot.PaperBallot, *ballot.Receipt, error) *ballot.Receipt {
+		return func(s ballot.PaperBallot, r *ballot.Receipt, err error) *ballot.Receipt {
 			t.Helper()
 			require.NoError(t, err)
 			require.Equal(t, want, s.State)
-			require.Equal(t, want == ballot.SheetCounted, r != nil)
+			require.Equal(t, want == ballot.PaperCounted, r != nil)
 			return r
 		}
 	}
-	refused := func(want string) func(ballot.Sheet, *ballot.Receipt, error) {
-		return func(_ ballot.Sheet, _ *ballot.Receipt, err error) {
+	refused := func(want string) func(ballot.PaperBallot, *ballot.Receipt, error) {
+		return func(_ ballot.PaperBallot, _ *ballot.Receipt, err error) {
 			t.Helper()
 			storetest.Refused(t, err, want)
 		}
 	}
-	is(ballot.SheetOnce)(enter(1, ballot.Yes, reader1, "a"))
-	is(ballot.SheetOnce)(enter(1, ballot.Yes, reader1, "a"))
+	is(ballot.PaperOnce)(enter(1, ballot.Yes, reader1, "a"))
+	is(ballot.PaperOnce)(enter(1, ballot.Yes, reader1, "a"))
 	refused(ballot.CodeSheet)(enter(1, ballot.Yes, reader1, "b"))
 	refused(ballot.CodeSheet)(enter(1, ballot.No, reader1, "b"))
 	refused(ballot.CodeAgain)(enter(1, ballot.No, reader1, "a"))
 	require.Zero(t, exact(t, bundle, poll).Yes, "one reading counts nothing")
-	r := is(ballot.SheetCounted)(enter(1, ballot.Yes, reader2, "c"))
-	require.Equal(t, r, is(ballot.SheetCounted)(enter(1, ballot.Yes, reader2, "c")))
-	require.Equal(t, r, is(ballot.SheetCounted)(enter(1, ballot.Yes, reader1, "a")),
+	r := is(ballot.PaperCounted)(enter(1, ballot.Yes, reader2, "c"))
+	require.Equal(t, r, is(ballot.PaperCounted)(enter(1, ballot.Yes, reader2, "c")))
+	require.Equal(t, r, is(ballot.PaperCounted)(enter(1, ballot.Yes, reader1, "a")),
 		"who read first gets the receipt too")
 	refused(ballot.CodeVoted)(enter(1, ballot.Yes, reader3, "d"))
 	require.Equal(t, ballot.Paper, r.Channel)
 
-	is(ballot.SheetOnce)(enter(2, ballot.Yes, reader1, "e"))
-	is(ballot.SheetDifferent)(enter(2, ballot.No, reader2, "f"))
-	is(ballot.SheetDifferent)(enter(2, ballot.No, reader2, "f"))
+	is(ballot.PaperOnce)(enter(2, ballot.Yes, reader1, "e"))
+	is(ballot.PaperDifferent)(enter(2, ballot.No, reader2, "f"))
+	is(ballot.PaperDifferent)(enter(2, ballot.No, reader2, "f"))
 	require.Zero(t, exact(t, bundle, poll).No)
-	is(ballot.SheetOnce)(enter(2, ballot.No, reader2, "g"))
+	is(ballot.PaperOnce)(enter(2, ballot.No, reader2, "g"))
 	refused(ballot.CodeSheet)(enter(2, ballot.No, reader2, "h"))
-	is(ballot.SheetOnce)(enter(2, ballot.Yes, reader1, "e")) // a late retry is no new reading
-	is(ballot.SheetCounted)(enter(2, ballot.No, reader1, "i"))
-	is(ballot.SheetOnce)(enter(3, ballot.Abstain, reader3, "k"))
+	is(ballot.PaperOnce)(enter(2, ballot.Yes, reader1, "e")) // a late retry is no new reading
+	is(ballot.PaperCounted)(enter(2, ballot.No, reader1, "i"))
+	is(ballot.PaperOnce)(enter(3, ballot.Abstain, reader3, "k"))
 
 	refused(ballot.CodeSheet)(enter(4, ballot.Yes, procedure.Actor{Name: "谁"}, "l"))
 	refused(ballot.CodeVoter)(enter(99, ballot.Yes, reader1, "m"))
@@ -418,7 +418,7 @@ func testPollSheets(t *testing.T, bundle bundle) {
 	require.Len(t, all, 3)
 	require.Len(t, all[1].Past, 2, "readings that differed are kept")
 	require.Equal(t, []string{"scan e", "scan f", "scan g", "scan i"}, all[1].Files)
-	once, err := bundle.Sheets(ctx, poll, ballot.SheetOnce, "", 10)
+	once, err := bundle.Sheets(ctx, poll, ballot.PaperOnce, "", 10)
 	require.NoError(t, err)
 	require.Equal(t, all[2:], once)
 	rest, err := bundle.Sheets(ctx, poll, "", "0001", 1)
@@ -426,9 +426,9 @@ func testPollSheets(t *testing.T, bundle bundle) {
 	require.Equal(t, all[1:2], rest)
 
 	// Between the readings the voter votes on the web: the paper replaces that ballot.
-	is(ballot.SheetOnce)(enter(5, ballot.Yes, reader1, "o"))
+	is(ballot.PaperOnce)(enter(5, ballot.Yes, reader1, "o"))
 	casts(t, bundle, web(poll, 5, ballot.No, "p"))
-	is(ballot.SheetCounted)(enter(5, ballot.Yes, reader2, "q"))
+	is(ballot.PaperCounted)(enter(5, ballot.Yes, reader2, "q"))
 	totals := exact(t, bundle, poll)
 	require.EqualValues(t, 2, totals.Yes.Heads)
 	require.EqualValues(t, 1, totals.No.Heads)

@@ -113,10 +113,10 @@ func clientCasts(ctx context.Context, b bundle, box *ballot.Box, c ballot.Cast, 
 			first.By = reader1
 			second.By = reader2
 			second.Request = c.Request + " again"
-			if _, _, err := b.EnterSheet(ctx, first, within); err != nil {
+			if _, _, err := b.EnterPaper(ctx, first, within); err != nil {
 				return ballot.Receipt{}, err
 			}
-			sheet, receipt, err := b.EnterSheet(ctx, second, within)
+			sheet, receipt, err := b.EnterPaper(ctx, second, within)
 			if err != nil {
 				return ballot.Receipt{}, err
 			}
@@ -184,7 +184,7 @@ func testPollLock(t *testing.T, b bundle) {
 			return b.Cast(context.Background(), []ballot.Cast{web(poll, 1, ballot.Yes, "r1")}, clock)[0].Err
 		},
 		"sheet": func(clock func(time.Time) time.Time) error {
-			_, _, err := b.EnterSheet(context.Background(), sheet(poll, 2, ballot.Yes, reader1, "r2"), clock)
+			_, _, err := b.EnterPaper(context.Background(), sheet(poll, 2, ballot.Yes, reader1, "r2"), clock)
 			return err
 		},
 		"mark": func(clock func(time.Time) time.Time) error {

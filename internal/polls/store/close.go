@@ -83,7 +83,7 @@ func (w *Writer) closePoll(tx *gorm.DB, p *pollRow, clock func(time.Time) time.T
 	if err != nil {
 		return err
 	}
-	if err := ballot.CheckNoSheetsWaiting(waiting); err != nil {
+	if err := ballot.CheckNoPapersWaiting(waiting); err != nil {
 		return err
 	}
 
@@ -119,7 +119,8 @@ func (w *Writer) closingTime(tx *gorm.DB, p *pollRow, clock func(time.Time) time
 	return at, nil
 }
 
-// closeLedger sets aside the unfinished sheets of voters who already have a ballot, makes the draw for the witness,
+// closeLedger sets aside the unfinished paper ballots of voters who already have a ballot, makes the draw for the
+// witness,
 // appends the closing leaf and sets p's state to Closed.
 func (w *Writer) closeLedger(tx *gorm.DB, p *pollRow, at time.Time) error {
 	if err := setAsideOvertaken(tx, w.rolls, p.Number, at); err != nil {

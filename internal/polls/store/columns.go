@@ -27,7 +27,7 @@ func encryptedColumns(safe *rolls.Safe) []rolls.Column {
 			return personLabel(key[1])
 		}),
 		safe.Column(title, "poll_sheets", []string{"poll", "voter"}, func(key []string) string {
-			return sheetRow{Voter: key[1]}.encryptionLabel()
+			return paperRow{Voter: key[1]}.encryptionLabel()
 		}),
 		safe.Column(title, "poll_objections", []string{"poll", "id"}, func(key []string) string {
 			return objectionLabel(key[1])

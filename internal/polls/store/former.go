@@ -30,7 +30,7 @@ func (w *Writer) encryptLegacyData(tx *gorm.DB, number string) error {
 		return err
 	}
 
-	var sheets []sheetRow
+	var sheets []paperRow
 	if err := tx.Where("poll = ?", number).Find(&sheets).Error; err != nil {
 		return fmt.Errorf("read the sheets: %w", err)
 	}

@@ -25,7 +25,7 @@ func testPollGaps(t *testing.T, b bundle) {
 		require.True(t, held)
 	}
 	refuses(t, b, web(poll, 2, ballot.Yes, "r2"), ballot.CodeHeld)
-	_, _, err := b.EnterSheet(ctx, sheet(poll, 2, ballot.Yes, reader1, "r3"), within)
+	_, _, err := b.EnterPaper(ctx, sheet(poll, 2, ballot.Yes, reader1, "r3"), within)
 	storetest.Refused(t, err, ballot.CodeHeld)
 	_, err = b.ClosePoll(ctx, poll, at(closes))
 	storetest.Refused(t, err, ballot.CodeHeld)

@@ -12,15 +12,16 @@ import (
 	"gongzhi/internal/store/rolls"
 )
 
-// WithdrawEntry is SetAside for an entry that was made under a wrong number. It refuses a sheet without an entry.
+// WithdrawEntry is SetAside for an entry that was made under a wrong number. It refuses a paper ballot without an
+// entry.
 func (w *Writer) WithdrawEntry(
 	ctx context.Context, number, voter, reason string, by procedure.Actor, clock func(time.Time) time.Time,
-) (ballot.Sheet, error) {
+) (ballot.PaperBallot, error) {
 	return w.setAside(ctx, number, voter, ballot.Aside{Reason: reason, Mistyped: true}, by, clock)
 }
 
-// countMistyped counts the sheets that are set aside only because their number was mistyped.
+// countMistyped counts the paper ballots that are set aside only because their number was mistyped.
 func countMistyped(tx *gorm.DB, safe *rolls.Safe, number string) (int64, error) {
-	docs, err := decryptSheets(tx, tx.Model(&sheetRow{}).Where("poll = ? AND aside", number), safe, number)
-	return int64(slicex.Count(docs, sheetDoc.IsOnlyMistyped)), err
+	docs, err := decryptPapers(tx, tx.Model(&paperRow{}).Where("poll = ? AND aside", number), safe, number)
+	return int64(slicex.Count(docs, paperDoc.IsOnlyMistyped)), err
 }

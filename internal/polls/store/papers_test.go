@@ -83,20 +83,20 @@ func testPollPapers(t *testing.T, bundle bundle) {
 	casts(t, bundle, web(poll, 5, ballot.No, "e"))
 	first := sheet(poll, 5, ballot.Yes, reader1, "f")
 	first.Files, first.Signed = []string{"scan"}, "theirs"
-	_, _, err = bundle.EnterSheet(ctx, first, within)
+	_, _, err = bundle.EnterPaper(ctx, first, within)
 	storetest.Refused(t, err, record.CodeAttachment)
 	is("scan", "")
 	first.Signed = "list"
-	_, _, err = bundle.EnterSheet(ctx, first, within)
+	_, _, err = bundle.EnterPaper(ctx, first, within)
 	require.NoError(t, err)
 	is("scan", poll)
 	is("list", poll)
 	second := sheet(poll, 5, ballot.Yes, reader2, "g")
 	second.Files = []string{"scan"}
-	_, _, err = bundle.EnterSheet(ctx, second, within)
+	_, _, err = bundle.EnterPaper(ctx, second, within)
 	storetest.Refused(t, err, record.CodeAttachment) // another person's
 	second.Files = []string{"theirs"}
-	_, receipt, err := bundle.EnterSheet(ctx, second, within)
+	_, receipt, err := bundle.EnterPaper(ctx, second, within)
 	require.NoError(t, err)
 	require.NotNil(t, receipt)
 	got, err = bundle.Papers(ctx, poll, "0005")
@@ -177,7 +177,7 @@ func testPollDoor(t *testing.T, bundle bundle) {
 	free := terms(poll)
 	free.Revisable = true
 	openPoll(t, bundle, free, 4)
-	enter := func(by procedure.Actor, named, request string) (ballot.Sheet, *ballot.Receipt, error) {
+	enter := func(by procedure.Actor, named, request string) (ballot.PaperBallot, *ballot.Receipt, error) {
 		c := door(poll, 1, ballot.Yes, request)
 		c.By = by
 		c.Second = procedure.Actor{Name: named}
@@ -186,7 +186,7 @@ func testPollDoor(t *testing.T, bundle bundle) {
 			c.Files = nil
 		}
 		uploads(t, bundle, c)
-		return bundle.EnterSheet(ctx, c, within)
+		return bundle.EnterPaper(ctx, c, within)
 	}
 	_, _, err := enter(witness, "", "early")
 	storetest.Refused(t, err, ballot.CodeSheet)

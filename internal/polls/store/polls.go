@@ -368,7 +368,7 @@ func (r pollRow) checkVotingWindow(at time.Time) error {
 }
 
 func (r pollRow) acceptsPaperBallots() bool {
-	return ballot.Poll{State: ballot.PollState(r.State), Entering: r.Entering}.TakesSheets()
+	return ballot.Poll{State: ballot.PollState(r.State), Entering: r.Entering}.TakesPapers()
 }
 
 // checkEntryWindow refuses the entry of a paper ballot while voting is suspended, or if at is in neither the voting

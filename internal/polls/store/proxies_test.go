@@ -28,13 +28,13 @@ func testProxyByName(t *testing.T, b bundle) {
 	paper := sheet(poll, 4, ballot.Yes, reader1, "first")
 	paper.Proxy, paper.Files = "0008", []string{"mandate"}
 	uploads(t, b, paper)
-	_, _, err := b.EnterSheet(t.Context(), paper, within)
+	_, _, err := b.EnterPaper(t.Context(), paper, within)
 	require.NoError(t, err)
 	paper.By = reader2
 	paper.Request = "second"
 	paper.Proxy = "示例-业主8"
 	paper.Files = nil
-	entered, _, err := b.EnterSheet(t.Context(), paper, within)
+	entered, _, err := b.EnterPaper(t.Context(), paper, within)
 	require.NoError(t, err)
-	require.Equal(t, ballot.SheetCounted, entered.State)
+	require.Equal(t, ballot.PaperCounted, entered.State)
 }

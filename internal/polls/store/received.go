@@ -20,8 +20,8 @@ import (
 
 // This file keeps and weighs the paper ballots that have come and are not counted yet: see ballot.ReceivedPaper.
 
-// hasWaitingSheet is a condition on poll_voters.
-const hasWaitingSheet = `EXISTS (SELECT 1 FROM poll_sheets s
+// hasWaitingPaper is a condition on poll_voters.
+const hasWaitingPaper = `EXISTS (SELECT 1 FROM poll_sheets s
 	WHERE s.poll = poll_voters.poll AND s.voter = poll_voters.no AND s.state <> 'counted' AND NOT s.aside)`
 
 // StatePaper replaces and audits the statement of how many paper ballots are not entered yet. It refuses after the
@@ -78,17 +78,17 @@ func (w *Writer) SetWeighedPaper(ctx context.Context, number string, ballots int
 
 // selectSilentVoters selects the voters who have no ballot that counts or waits.
 func selectSilentVoters(tx *gorm.DB, number string) *gorm.DB {
-	return tx.Model(&voterRow{}).Where("poll = ? AND n = 0", number).Where("NOT " + hasWaitingSheet)
+	return tx.Model(&voterRow{}).Where("poll = ? AND n = 0", number).Where("NOT " + hasWaitingPaper)
 }
 
 // countEnteredPaper counts the entered paper ballots of the voters who had no ballot at the time of a statement,
 // whatever has become of them since. It leaves out door ballots, mistyped numbers, and what was set aside by then.
 func countEnteredPaper(tx *gorm.DB, safe *rolls.Safe, number string, stated ballot.StatedPaper) (int64, error) {
-	query := tx.Model(&sheetRow{}).Where("poll = ?", number).
+	query := tx.Model(&paperRow{}).Where("poll = ?", number).
 		Where("voter NOT IN (SELECT voter FROM poll_leaves WHERE poll = ? AND idx < ?)", number, stated.Leaves)
-	docs, err := decryptSheets(tx, query, safe, number)
+	docs, err := decryptPapers(tx, query, safe, number)
 
-	return int64(slicex.Count(docs, func(doc sheetDoc) bool {
+	return int64(slicex.Count(docs, func(doc paperDoc) bool {
 		isLeftOut := doc.Aside != nil && (doc.Aside.Mistyped || doc.Aside.At.Before(stated.At))
 		return doc.First != nil && doc.Channel != ballot.Door && !isLeftOut
 	})), err
@@ -98,7 +98,7 @@ func countEnteredPaper(tx *gorm.DB, safe *rolls.Safe, number string, stated ball
 func (r *Reader) ReceivedPaper(ctx context.Context, p ballot.Poll) (received ballot.ReceivedPaper, _ error) {
 	tx := r.db.Read(ctx)
 	var waiting []voterRow
-	if err := tx.Where("poll = ? AND n = 0", p.Number).Where(hasWaitingSheet).Find(&waiting).Error; err != nil {
+	if err := tx.Where("poll = ? AND n = 0", p.Number).Where(hasWaitingPaper).Find(&waiting).Error; err != nil {
 		return received, fmt.Errorf("read the voters whose ballots wait: %w", err)
 	}
 

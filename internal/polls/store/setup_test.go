@@ -234,15 +234,15 @@ func refuses(t *testing.T, b bundle, c ballot.Cast, want string) {
 func papers(t *testing.T, b bundle, first ballot.Cast) ballot.Receipt {
 	t.Helper()
 	uploads(t, b, first)
-	_, _, err := b.EnterSheet(t.Context(), first, within)
+	_, _, err := b.EnterPaper(t.Context(), first, within)
 	require.NoError(t, err)
 	first.By = reader2
 	first.Files = nil
 	first.Signed = ""
 	first.Request += " again"
-	s, receipt, err := b.EnterSheet(t.Context(), first, within)
+	s, receipt, err := b.EnterPaper(t.Context(), first, within)
 	require.NoError(t, err)
-	require.Equal(t, ballot.SheetCounted, s.State)
+	require.Equal(t, ballot.PaperCounted, s.State)
 	require.NotNil(t, receipt)
 	return *receipt
 }

@@ -9,17 +9,17 @@ import (
 	"gongzhi/internal/store/db"
 )
 
-// selectUncountedSheets selects the sheets that wait or are set aside, of voters who have no ballot that counts.
-func selectUncountedSheets(tx *gorm.DB, number string) *gorm.DB {
-	return tx.Model(&sheetRow{}).Where("poll = ? AND state <> ?", number, ballot.SheetCounted).
+// selectUncountedPapers selects the paper ballots that wait or are set aside, of voters who have no ballot that counts.
+func selectUncountedPapers(tx *gorm.DB, number string) *gorm.DB {
+	return tx.Model(&paperRow{}).Where("poll = ? AND state <> ?", number, ballot.PaperCounted).
 		Where("(SELECT n = 0 FROM poll_voters v WHERE v.poll = poll_sheets.poll AND v.no = poll_sheets.voter)")
 }
 
 // loadUncounted returns, by voter number, why the ballots of the voters from first to last do not count although they
 // were handed in. It omits the voters who have another ballot that counts.
 func (r *Reader) loadUncounted(ctx context.Context, number, first, last string) (map[string]ballot.Uncounted, error) {
-	query := selectUncountedSheets(r.db.Read(ctx), number).Where("voter BETWEEN ? AND ?", first, last)
-	docs, err := decryptSheets(r.db.Read(ctx), query, r.rolls, number)
+	query := selectUncountedPapers(r.db.Read(ctx), number).Where("voter BETWEEN ? AND ?", first, last)
+	docs, err := decryptPapers(r.db.Read(ctx), query, r.rolls, number)
 
 	uncounted := make(map[string]ballot.Uncounted, len(docs))
 	for _, doc := range docs {

@@ -16,24 +16,25 @@ import (
 	"gongzhi/internal/store/rolls"
 )
 
-// A sheet is a paper ballot that two people must enter. One that is neither counted nor set aside blocks the count,
+// Two people must enter a paper ballot. One that is neither counted nor set aside blocks the
+// count,
 // unless it is overtaken. That means that its voter has since voted on the web, and the paper may not replace that
 // ballot.
 
-// overtakenReason is recorded for a sheet that is still overtaken when the ledger closes.
+// overtakenReason is recorded for a paper ballot that is still overtaken when the ledger closes.
 const overtakenReason = "本人已在网上表决，以网上表决为准"
 
-// selectUnfinishedSheets selects the sheets that are neither counted nor set aside, of voters with a ballot
+// selectUnfinishedPapers selects the paper ballots that are neither counted nor set aside, of voters with a ballot
 // (voted) or without one.
-func selectUnfinishedSheets(tx *gorm.DB, number string, voted bool) *gorm.DB {
-	return tx.Model(&sheetRow{}).Where("poll = ? AND state <> ? AND NOT aside", number, ballot.SheetCounted).
+func selectUnfinishedPapers(tx *gorm.DB, number string, voted bool) *gorm.DB {
+	return tx.Model(&paperRow{}).Where("poll = ? AND state <> ? AND NOT aside", number, ballot.PaperCounted).
 		Where("(SELECT n > 0 FROM poll_voters v WHERE v.poll = poll_sheets.poll AND v.no = poll_sheets.voter) = ?",
 			voted)
 }
 
-// decryptSheets runs query, and returns its sheets decrypted and in the order of voters.
-func decryptSheets(tx, query *gorm.DB, safe *rolls.Safe, number string) ([]sheetDoc, error) {
-	var rows []sheetRow
+// decryptPapers runs query, and returns its paper ballots decrypted and in the order of voters.
+func decryptPapers(tx, query *gorm.DB, safe *rolls.Safe, number string) ([]paperDoc, error) {
+	var rows []paperRow
 	if err := query.Order("voter").Find(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the sheets: %w", err)
 	}
@@ -44,32 +45,33 @@ func decryptSheets(tx, query *gorm.DB, safe *rolls.Safe, number string) ([]sheet
 	if err != nil {
 		return nil, err
 	}
-	return db.Convert(rows, func(row sheetRow) (sheetDoc, error) {
-		return rolls.Open[sheetDoc](people, row.encryptionLabel(), row.Body)
+	return db.Convert(rows, func(row paperRow) (paperDoc, error) {
+		return rolls.Open[paperDoc](people, row.encryptionLabel(), row.Body)
 	})
 }
 
-// loadReplacingSheets returns the unfinished sheets of voters who already have a ballot, if the sheet is to replace it.
-func loadReplacingSheets(tx *gorm.DB, safe *rolls.Safe, number string) ([]sheetDoc, error) {
-	docs, err := decryptSheets(tx, selectUnfinishedSheets(tx, number, true), safe, number)
-	return slices.DeleteFunc(docs, func(doc sheetDoc) bool { return !doc.replacesBallot() }), err
+// loadReplacingPapers returns the unfinished paper ballots of voters who already have a ballot, if the paper ballot is
+// to replace it.
+func loadReplacingPapers(tx *gorm.DB, safe *rolls.Safe, number string) ([]paperDoc, error) {
+	docs, err := decryptPapers(tx, selectUnfinishedPapers(tx, number, true), safe, number)
+	return slices.DeleteFunc(docs, func(doc paperDoc) bool { return !doc.replacesBallot() }), err
 }
 
-// countWaiting counts the unfinished sheets that block the count: those of voters without a ballot, and those
+// countWaiting counts the unfinished paper ballots that block the count: those of voters without a ballot, and those
 // that replace one.
 func countWaiting(tx *gorm.DB, safe *rolls.Safe, number string) (int64, error) {
 	var n int64
-	if err := selectUnfinishedSheets(tx, number, false).Count(&n).Error; err != nil {
+	if err := selectUnfinishedPapers(tx, number, false).Count(&n).Error; err != nil {
 		return 0, fmt.Errorf("count the waiting sheets: %w", err)
 	}
-	replacing, err := loadReplacingSheets(tx, safe, number)
+	replacing, err := loadReplacingPapers(tx, safe, number)
 	return n + int64(len(replacing)), err
 }
 
-// SheetCounts counts the sheets that wait, that were entered after the close, and that are set aside.
-func (r *Reader) SheetCounts(ctx context.Context, number string) (c ballot.SheetCounts, err error) {
+// PaperCounts counts the paper ballots that wait, that were entered after the close, and that are set aside.
+func (r *Reader) PaperCounts(ctx context.Context, number string) (c ballot.PaperCounts, err error) {
 	tx := r.db.Read(ctx)
-	err = tx.Model(&sheetRow{}).
+	err = tx.Model(&paperRow{}).
 		Select("count(CASE WHEN late THEN 1 END) AS late, count(CASE WHEN aside THEN 1 END) AS set_aside").
 		Where("poll = ?", number).
 		Scan(&c).Error
@@ -87,20 +89,20 @@ func (r *Reader) SheetCounts(ctx context.Context, number string) (c ballot.Sheet
 	return c, err
 }
 
-// WaitingSheets returns the sheets that block the count: up to limit whose voters have no ballot, then all that
+// WaitingPapers returns the paper ballots that block the count: up to limit whose voters have no ballot, then all that
 // replace a ballot.
-func (r *Reader) WaitingSheets(ctx context.Context, number string, limit int) ([]ballot.WaitingSheet, error) {
+func (r *Reader) WaitingPapers(ctx context.Context, number string, limit int) ([]ballot.WaitingPaper, error) {
 	tx := r.db.Read(ctx)
-	docs, err := decryptSheets(tx, selectUnfinishedSheets(tx, number, false).Limit(limit), r.rolls, number)
+	docs, err := decryptPapers(tx, selectUnfinishedPapers(tx, number, false).Limit(limit), r.rolls, number)
 	if err != nil {
 		return nil, err
 	}
-	replacing, err := loadReplacingSheets(tx, r.rolls, number)
+	replacing, err := loadReplacingPapers(tx, r.rolls, number)
 	if err != nil {
 		return nil, err
 	}
-	return db.Convert(append(docs, replacing...), func(doc sheetDoc) (ballot.WaitingSheet, error) {
-		return ballot.WaitingSheet{Sheet: doc.Sheet, By: doc.FirstBy}, nil
+	return db.Convert(append(docs, replacing...), func(doc paperDoc) (ballot.WaitingPaper, error) {
+		return ballot.WaitingPaper{PaperBallot: doc.PaperBallot, By: doc.FirstBy}, nil
 	})
 }
 
@@ -109,23 +111,23 @@ func (r *Reader) WaitingSheets(ctx context.Context, number string, limit int) ([
 // database's time to case time.
 func (w *Writer) SetAside(
 	ctx context.Context, number, voter, reason string, by procedure.Actor, clock func(time.Time) time.Time,
-) (ballot.Sheet, error) {
+) (ballot.PaperBallot, error) {
 	return w.setAside(ctx, number, voter, ballot.Aside{Reason: reason}, by, clock)
 }
 
 // setAside implements SetAside and WithdrawEntry. Of why it reads Reason and Mistyped.
 func (w *Writer) setAside(
 	ctx context.Context, number, voter string, why ballot.Aside, by procedure.Actor, clock func(time.Time) time.Time,
-) (ballot.Sheet, error) {
+) (ballot.PaperBallot, error) {
 	reason := strings.TrimSpace(why.Reason)
 	if err := db.CheckText(voter, reason); err != nil {
-		return ballot.Sheet{}, err
+		return ballot.PaperBallot{}, err
 	}
 	if reason == "" {
-		return ballot.Sheet{}, db.Invalid(ballot.CodeSheet, "请填写不计入的原因，供监票人核对")
+		return ballot.PaperBallot{}, db.Invalid(ballot.CodeSheet, "请填写不计入的原因，供监票人核对")
 	}
 
-	var doc sheetDoc
+	var doc paperDoc
 	err := w.changePoll(ctx, number, func(tx *gorm.DB, p *pollRow) error {
 		if !p.acceptsPaperBallots() {
 			return db.Conflict(ballot.CodeOver, "表决尚未开始或已开票，无法登记")
@@ -138,7 +140,7 @@ func (w *Writer) setAside(
 		if err != nil {
 			return err
 		}
-		if doc, err = readSheet(tx, people, number, voter); err != nil {
+		if doc, err = readPaper(tx, people, number, voter); err != nil {
 			return err
 		}
 		if doc.Counted != nil {
@@ -146,13 +148,13 @@ func (w *Writer) setAside(
 		}
 
 		followsMistyped := doc.IsOnlyMistyped() && !why.Mistyped // the voter's own paper has come since
-		if doc.State == ballot.SheetAside && !followsMistyped {
+		if doc.State == ballot.PaperAside && !followsMistyped {
 			return nil
 		}
 		if why.Mistyped && !doc.WasEntered() {
 			return db.Conflict(ballot.CodeSheet, "第 %s 号无录入记录，无需撤回。请核对票号", voter)
 		}
-		if doc.State == ballot.SheetCounted {
+		if doc.State == ballot.PaperCounted {
 			return db.Conflict(ballot.CodeVoted,
 				"第 %s 号表决票两次录入一致，已计票，不得改为不计入。"+remedyOfMiscount, voter)
 		}
@@ -161,7 +163,7 @@ func (w *Writer) setAside(
 		if err != nil {
 			return err
 		}
-		doc.State = ballot.SheetAside
+		doc.State = ballot.PaperAside
 		doc.Aside = &ballot.Aside{
 			Reason:   reason,
 			By:       by.User,
@@ -169,7 +171,7 @@ func (w *Writer) setAside(
 			At:       p.notBeforeLastLeaf(now),
 			Mistyped: why.Mistyped,
 		}
-		if err := saveSheet(tx, people, number, doc); err != nil {
+		if err := savePaper(tx, people, number, doc); err != nil {
 			return err
 		}
 
@@ -179,13 +181,14 @@ func (w *Writer) setAside(
 		})
 	})
 
-	return doc.Sheet, err
+	return doc.PaperBallot, err
 }
 
-// setAsideOvertaken sets aside all unfinished sheets of voters who have a ballot. The caller must ensure that none is
+// setAsideOvertaken sets aside all unfinished paper ballots of voters who have a ballot. The caller must ensure that
+// none is
 // to replace a ballot.
 func setAsideOvertaken(tx *gorm.DB, safe *rolls.Safe, number string, at time.Time) error {
-	docs, err := decryptSheets(tx, selectUnfinishedSheets(tx, number, true), safe, number)
+	docs, err := decryptPapers(tx, selectUnfinishedPapers(tx, number, true), safe, number)
 	if err != nil || len(docs) == 0 {
 		return err
 	}
@@ -196,9 +199,9 @@ func setAsideOvertaken(tx *gorm.DB, safe *rolls.Safe, number string, at time.Tim
 	}
 
 	for _, doc := range docs {
-		doc.State = ballot.SheetAside
+		doc.State = ballot.PaperAside
 		doc.Aside = &ballot.Aside{Reason: overtakenReason, At: at}
-		if err := saveSheet(tx, people, number, doc); err != nil {
+		if err := savePaper(tx, people, number, doc); err != nil {
 			return err
 		}
 	}

@@ -16,14 +16,21 @@ var entryEnds = closes.AddDate(0, 0, 3)
 // enter stores one entry of a "yes" on paper at a moment.
 func enter(
 	t *testing.T, b bundle, number string, voter int, by procedure.Actor, moment time.Time,
-) (ballot.Sheet, error) {
+) (ballot.PaperBallot, error) {
 	t.Helper()
 	request := by.User + moment.String() + string(rune('a'+voter))
-	s, _, err := b.EnterSheet(t.Context(), sheet(number, voter, ballot.Yes, by, request), at(moment))
+	s, _, err := b.EnterPaper(t.Context(), sheet(number, voter, ballot.Yes, by, request), at(moment))
 	return s, err
 }
 
-func mustEnter(t *testing.T, b bundle, number string, voter int, by procedure.Actor, moment time.Time) ballot.Sheet {
+func mustEnter(
+	t *testing.T,
+	b bundle,
+	number string,
+	voter int,
+	by procedure.Actor,
+	moment time.Time,
+) ballot.PaperBallot {
 	t.Helper()
 	s, err := enter(t, b, number, voter, by, moment)
 	require.NoError(t, err)
@@ -55,7 +62,7 @@ func testEntryAfterClose(t *testing.T, b bundle) {
 	mustEnter(t, b, number, 1, reader2, morning) // the paper replaces the web ballot
 	tooLate := sheet(number, 2, ballot.Yes, reader1, "too late")
 	tooLate.Received = closes
-	_, _, err = b.EnterSheet(ctx, tooLate, at(morning))
+	_, _, err = b.EnterPaper(ctx, tooLate, at(morning))
 	requireRefusal(t, err, ballot.CodeOver)
 
 	mustEnter(t, b, number, 2, reader1, morning)
@@ -73,9 +80,9 @@ func testEntryAfterClose(t *testing.T, b bundle) {
 	require.NoError(t, err)
 	require.False(t, p.Entering)
 	require.EqualValues(t, 3, exact(t, b, number).Yes.Heads)
-	counts, err := b.SheetCounts(ctx, number)
+	counts, err := b.PaperCounts(ctx, number)
 	require.NoError(t, err)
-	require.Equal(t, ballot.SheetCounts{Late: 3}, counts)
+	require.Equal(t, ballot.PaperCounts{Late: 3}, counts)
 	_, err = enter(t, b, number, 5, reader1, morning)
 	requireRefusal(t, err, ballot.CodeOver)
 	_, err = b.SetAside(ctx, number, "0005", "没有签名", reader1, at(morning))
@@ -98,7 +105,7 @@ func testSheetIsOvertakenByCode(t *testing.T, b bundle) {
 
 	_, err = b.ClosePoll(ctx, former.Number, at(closes))
 	require.NoError(t, err)
-	aside, err := b.Sheets(ctx, former.Number, ballot.SheetAside, "", 10)
+	aside, err := b.Sheets(ctx, former.Number, ballot.PaperAside, "", 10)
 	require.NoError(t, err)
 	require.Len(t, aside, 1)
 	require.Empty(t, aside[0].Aside.By, "the close has set it aside")
@@ -116,13 +123,13 @@ func testWaitingSheetsHoldTheCount(t *testing.T, bundle bundle) {
 	listed := sheet(number, 4, ballot.Yes, reader1, "listed")
 	listed.Signed = "list"
 	uploads(t, bundle, listed)
-	_, _, err := bundle.EnterSheet(ctx, listed, at(early))
+	_, _, err := bundle.EnterPaper(ctx, listed, at(early))
 	require.NoError(t, err)
 
 	entering, err := bundle.EndVoting(ctx, number, entryEnds, false, at(closes))
 	require.NoError(t, err)
 	require.True(t, entering, "also without late entry")
-	waiting, err := bundle.WaitingSheets(ctx, number, 10)
+	waiting, err := bundle.WaitingPapers(ctx, number, 10)
 	require.NoError(t, err)
 	require.Len(t, waiting, 3)
 	_, err = bundle.ClosePoll(ctx, number, at(closes))
@@ -141,13 +148,13 @@ func testWaitingSheetsHoldTheCount(t *testing.T, bundle bundle) {
 	}
 	_, err = enter(t, bundle, number, 5, reader1, closes)
 	requireRefusal(t, err, ballot.CodeOver) // nobody had begun it, and this vote has no late entry
-	require.Equal(t, ballot.SheetOnce, mustEnter(t, bundle, number, 2, reader2, closes).State,
+	require.Equal(t, ballot.PaperOnce, mustEnter(t, bundle, number, 2, reader2, closes).State,
 		"it needs two new entries")
-	require.Equal(t, ballot.SheetCounted, mustEnter(t, bundle, number, 2, reader3, closes).State)
+	require.Equal(t, ballot.PaperCounted, mustEnter(t, bundle, number, 2, reader3, closes).State)
 
 	_, err = bundle.ClosePoll(ctx, number, at(closes))
 	require.NoError(t, err)
-	aside, err := bundle.Sheets(ctx, number, ballot.SheetAside, "", 10)
+	aside, err := bundle.Sheets(ctx, number, ballot.PaperAside, "", 10)
 	require.NoError(t, err)
 	require.Len(t, aside, 3)
 	by := map[string]string{}
@@ -162,7 +169,7 @@ func testWaitingSheetsHoldTheCount(t *testing.T, bundle bundle) {
 		by[s.Voter] = s.Aside.By
 	}
 	require.Equal(t, map[string]string{"0001": reader1.User, "0005": reader1.User}, by)
-	once, err := bundle.Sheets(ctx, number, ballot.SheetOnce, "", 10)
+	once, err := bundle.Sheets(ctx, number, ballot.PaperOnce, "", 10)
 	require.NoError(t, err)
 	require.Empty(t, once)
 }

@@ -17,7 +17,7 @@ type Cell struct{ Bidder, Criterion int }
 // ReadMarks parses the member's typed marks, and returns one score sheet for each bidder that has any mark.
 // typed returns a cell's text. wrong holds the error of each invalid or missing mark on those sheets. The
 // member is not changed.
-func (m *Member) ReadMarks(typed func(Cell) string) (sheets []purchases.Sheet, wrong map[Cell]string) {
+func (m *Member) ReadMarks(typed func(Cell) string) (sheets []purchases.ScoreSheet, wrong map[Cell]string) {
 	wrong = map[Cell]string{}
 	for b, bidder := range m.Link.Bidders {
 		marks := make([]string, len(m.Link.Criteria))
@@ -40,7 +40,7 @@ func (m *Member) ReadMarks(typed func(Cell) string) (sheets []purchases.Sheet, w
 			}
 		}
 
-		sheets = append(sheets, purchases.Sheet{
+		sheets = append(sheets, purchases.ScoreSheet{
 			Expert: m.Name,
 			Bidder: bidder.Label,
 			Marks:  strings.Join(marks, " "),

@@ -47,12 +47,12 @@ type Meeting struct {
 
 // Member is a member of a committee who was given a link, or was replaced.
 type Member struct {
-	ID      string            `json:"-"`
-	Meeting Meeting           `json:"-"`
-	Name    string            `json:"name"`
-	Expert  bool              `json:"expert,omitempty"` // drawn as an expert
-	Link    *Link             `json:"link,omitempty"`
-	Sheets  []purchases.Sheet `json:"sheets,omitempty"`
+	ID      string                 `json:"-"`
+	Meeting Meeting                `json:"-"`
+	Name    string                 `json:"name"`
+	Expert  bool                   `json:"expert,omitempty"` // drawn as an expert
+	Link    *Link                  `json:"link,omitempty"`
+	Sheets  []purchases.ScoreSheet `json:"sheets,omitempty"`
 	// of all bidders in the order of the opening, as Link and Sheets spell them
 	Labels   []string `json:"labels,omitempty"`
 	Asked    string   `json:"asked,omitempty"`    // what the member is asked to look at again
@@ -247,7 +247,7 @@ func (m *Member) Recuse(a Act, tie string) (err error) {
 
 // Score replaces the member's score sheets, clears m.Asked and logs the changes. It refuses once the history has
 // maxSaves entries.
-func (m *Member) Score(a Act, sheets []purchases.Sheet) error {
+func (m *Member) Score(a Act, sheets []purchases.ScoreSheet) error {
 	if slices.Equal(m.Sheets, sheets) && m.Asked == "" {
 		return nil
 	}
@@ -263,7 +263,7 @@ func (m *Member) Score(a Act, sheets []purchases.Sheet) error {
 	}
 
 	for _, old := range m.Sheets {
-		if !slices.ContainsFunc(sheets, func(s purchases.Sheet) bool { return s.Bidder == old.Bidder }) {
+		if !slices.ContainsFunc(sheets, func(s purchases.ScoreSheet) bool { return s.Bidder == old.Bidder }) {
 			changes = append(changes, old.Bidder+"：清空")
 		}
 	}

@@ -17,7 +17,7 @@ import (
 // Report is the part of a form that every procedure with a committee has: see purchases.Hooks.Standings.
 type Report struct {
 	Judges   []Judge                 `json:"judges"`
-	Sheets   []purchases.Sheet       `json:"sheets"`
+	Sheets   []purchases.ScoreSheet  `json:"sheets"`
 	Signs    []purchases.Sign        `json:"signs"`
 	Replaced []purchases.Replacement `json:"replaced"`
 }
@@ -39,10 +39,10 @@ func (r Report) Judge(name string) (Judge, bool) {
 func (r Report) Complete(members []Member, signs []purchases.Sign) (done Report, found procedure.Findings) {
 	done.Judges = r.Judges
 	// only the store knows those
-	done.Sheets = slices.DeleteFunc(slices.Clone(r.Sheets), func(s purchases.Sheet) bool { return s.Online })
+	done.Sheets = slices.DeleteFunc(slices.Clone(r.Sheets), func(s purchases.ScoreSheet) bool { return s.Online })
 	for _, m := range members {
 		judge, listed := r.Judge(m.Name)
-		typedFor := func(s purchases.Sheet) bool { return !s.Online && identity.SameName(s.Expert, m.Name) }
+		typedFor := func(s purchases.ScoreSheet) bool { return !s.Online && identity.SameName(s.Expert, m.Name) }
 		switch {
 		case m.Replaced != "":
 			done.Replaced = append(done.Replaced, purchases.Replacement{Name: m.Name, Why: m.Replaced})
@@ -59,7 +59,7 @@ func (r Report) Complete(members []Member, signs []purchases.Sign) (done Report,
 				m.Name)
 		default:
 			for _, own := range m.Sheets {
-				done.Sheets = slices.DeleteFunc(done.Sheets, func(s purchases.Sheet) bool {
+				done.Sheets = slices.DeleteFunc(done.Sheets, func(s purchases.ScoreSheet) bool {
 					same := typedFor(s) && identity.SameName(s.Bidder, own.Bidder)
 					if same && !slices.Equal(strings.Fields(s.Marks), strings.Fields(own.Marks)) {
 						found.Block(CodeOwnMarks, "sheets", "%s对%s的评分由本人在线填写，不得更改。如有疑问，请通知该评审人员复核",

@@ -65,7 +65,7 @@ func neighbours(t *testing.T) Form {
 
 	for _, judge := range f.Judges {
 		for bidder, plan := range map[string]int{"甲": 30, "乙": 40, "丙": 20} {
-			f.Sheets = append(f.Sheets, purchases.Sheet{
+			f.Sheets = append(f.Sheets, purchases.ScoreSheet{
 				Expert: judge.Name,
 				Bidder: bidder,
 				Marks:  fmt.Sprintf("50 %d", plan),
@@ -325,7 +325,7 @@ func TestCheck_NamesakesAndTies(t *testing.T) {
 	for i := range f.Proposals {
 		f.Proposals[i].Passed = true
 		for _, judge := range f.Judges {
-			f.Sheets = append(f.Sheets, purchases.Sheet{
+			f.Sheets = append(f.Sheets, purchases.ScoreSheet{
 				Expert: judge.Name,
 				Bidder: f.label(f.Proposals[i]),
 				Marks:  "50 30",

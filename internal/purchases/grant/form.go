@@ -40,7 +40,7 @@ type Form struct {
 	Proposals []Proposal    `json:"proposals,omitempty"`
 
 	Judges   []Judge                 `json:"judges,omitempty"`
-	Sheets   []purchases.Sheet       `json:"sheets,omitempty"`
+	Sheets   []purchases.ScoreSheet  `json:"sheets,omitempty"`
 	Signs    []purchases.Sign        `json:"signs,omitempty"`
 	Replaced []purchases.Replacement `json:"replaced,omitempty"`
 	Grants   []Grant                 `json:"grants,omitempty"`

@@ -56,7 +56,7 @@ func (f Form) Standings() purchases.Standings {
 
 // countedSheets returns the score sheets with Bidder set to the proposal's label, except those of proposals
 // that have not passed.
-func (f Form) countedSheets() (counted []purchases.Sheet) {
+func (f Form) countedSheets() (counted []purchases.ScoreSheet) {
 	for _, s := range f.Sheets {
 		p, known := f.findProposal(s.Bidder)
 		if known {

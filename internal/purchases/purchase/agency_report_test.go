@@ -40,7 +40,7 @@ func TestTotalsNeedAnAgencyAndNoSheets(t *testing.T) {
 	checkRows(t, withTotals("90.5", "70", "80"), func(ch *checker) { ch.checkTotals() },
 		when("complete", unchanged),
 		when("no agency", func(r *trial) { r.Agency = Agency{} }, refused+": 仅委托代理"),
-		when("sheets too", func(r *trial) { r.Sheets = make([]purchases.Sheet, 1) }, refused+": 已有评分表"),
+		when("sheets too", func(r *trial) { r.Sheets = make([]purchases.ScoreSheet, 1) }, refused+": 已有评分表"),
 		when("one is missing", withTotals("90", ""), refused+".1.total"),
 		when("above 100", withTotals("100.01"), refused+".0.total"),
 	)

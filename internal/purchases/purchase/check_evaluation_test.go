@@ -334,7 +334,7 @@ func TestNamesakes(t *testing.T) {
 	r.c.Stored = r.Form
 	for _, judge := range r.Judges {
 		for _, bidder := range []string{codeA, "甲（" + codeB + "）", " 丙"} {
-			r.Sheets = append(r.Sheets, purchases.Sheet{
+			r.Sheets = append(r.Sheets, purchases.ScoreSheet{
 				Expert: judge.Name + " ",
 				Bidder: bidder,
 				Marks:  "70",

@@ -117,7 +117,7 @@ type Report struct {
 	Meeting  Meeting                 `json:"meeting,omitzero"`
 	Judges   []rules.Assessor        `json:"judges,omitempty"`
 	Offers   []Offer                 `json:"offers,omitempty"`
-	Sheets   []purchases.Sheet       `json:"sheets,omitempty"`
+	Sheets   []purchases.ScoreSheet  `json:"sheets,omitempty"`
 	Signs    []purchases.Sign        `json:"signs,omitempty"`
 	Replaced []purchases.Replacement `json:"replaced,omitempty"`
 	TieBy    TieBreak                `json:"tie_by,omitempty"`

@@ -106,7 +106,7 @@ func TestNoProposedValueDrawsAFinding(t *testing.T) {
 						thisTrial.Offers[i].Price = thisTrial.Bidders[i].Price - 1_000_00
 					}
 					for _, judge := range thisTrial.Judges {
-						thisTrial.Sheets = append(thisTrial.Sheets, purchases.Sheet{
+						thisTrial.Sheets = append(thisTrial.Sheets, purchases.ScoreSheet{
 							Expert: judge.Name,
 							Bidder: o.Name,
 							Marks:  "40 20 10",

@@ -25,7 +25,7 @@ func (f Form) criteria(rest int64) []rules.Criterion {
 }
 
 // PathOfSheetFault returns the path for a finding that refuses score sheets: the first empty total, or else the list.
-func PathOfSheetFault(sheets []purchases.Sheet) string {
+func PathOfSheetFault(sheets []purchases.ScoreSheet) string {
 	for i, sheet := range sheets {
 		if strings.TrimSpace(sheet.Total) == "" {
 			return CellPath("sheets", i, "total")
@@ -83,7 +83,7 @@ func (f Form) nonPriceScores(s rules.Scoring, left []rules.Offer) (map[string]*b
 
 // validSheets returns the score sheets, without those of struck-out or withdrawn offers. It replaces each expert's name
 // by its spelling in Judges, and each supplier's name or credit code by its label; what matches nobody stays as it is.
-func (f Form) validSheets() (all []purchases.Sheet) {
+func (f Form) validSheets() (all []purchases.ScoreSheet) {
 	firms := make([]identity.Firm, len(f.Offers))
 	labels := make([]identity.Firm, len(f.Offers))
 	for i, o := range f.Offers {

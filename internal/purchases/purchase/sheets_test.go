@@ -23,7 +23,7 @@ func sheeted(t *testing.T) Form {
 	for i, judge := range f.Judges {
 		for bidder, plan := range map[string]float64{"甲": 46.2, "乙": 43.5, "丙": 44.6} {
 			mark := plan + float64(i-2) // their mean stays
-			f.Sheets = append(f.Sheets, purchases.Sheet{
+			f.Sheets = append(f.Sheets, purchases.ScoreSheet{
 				Expert: judge.Name,
 				Bidder: bidder,
 				Marks:  fmt.Sprintf("%.1f  30", mark),
@@ -85,7 +85,7 @@ func TestAMarkThatHasLostADigitIsPointedOut(t *testing.T) {
 	for marks, warnings := range map[string]int{"4 20": 1, "24 20": 0, "34 2": 1} {
 		ch := checker{}
 		for expert, own := range map[string]string{"甲": "34 20", "乙": "33 18", "丙": marks} {
-			ch.form.Sheets = append(ch.form.Sheets, purchases.Sheet{
+			ch.form.Sheets = append(ch.form.Sheets, purchases.ScoreSheet{
 				Expert: expert,
 				Bidder: "示例",
 				Marks:  own,

@@ -64,7 +64,7 @@ func TestStandings(t *testing.T) {
 		require.Empty(t, b.Total)
 	}
 
-	form.Sheets = slices.DeleteFunc(form.Sheets, func(s purchases.Sheet) bool {
+	form.Sheets = slices.DeleteFunc(form.Sheets, func(s purchases.ScoreSheet) bool {
 		return s.Bidder == "乙" && s.Expert == form.Judges[0].Name
 	})
 	s = standingsOf(t, form)

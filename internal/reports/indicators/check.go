@@ -9,34 +9,34 @@ import (
 	"gongzhi/internal/slicex"
 )
 
-// This file validates a Sheet, which is the list of performance indicators that a district has defined.
+// This file validates a Scorecard, which is the list of performance indicators that a district has defined.
 
 // Error codes.
 const (
-	CodeSheet = "indicators.sheet"
-	CodeMoved = "indicators.moved" // somebody else has changed the sheet meanwhile
+	CodeScorecard = "indicators.sheet"
+	CodeMoved     = "indicators.moved" // somebody else has changed the scorecard meanwhile
 )
 
-// MaxIndicators bounds the number of queries needed to compute a sheet.
+// MaxIndicators bounds the number of queries needed to compute a scorecard.
 const MaxIndicators = 60
 
-func newSheetError(format string, args ...any) error {
-	return procedure.Errorf(procedure.Invalid, CodeSheet, format, args...)
+func newScorecardError(format string, args ...any) error {
+	return procedure.Errorf(procedure.Invalid, CodeScorecard, format, args...)
 }
 
-// Normalize validates a sheet and returns it with texts trimmed, and with the fields that a source does not
+// Normalize validates a scorecard and returns it with texts trimmed, and with the fields that a source does not
 // use cleared. Errors have the code CodeSheet. A procedure missing from the catalogue is allowed, because
 // it may be published later.
-func (s Sheet) Normalize(catalog []procedure.Procedure) (Sheet, error) {
-	clean := Sheet{Version: s.Version}
+func (s Scorecard) Normalize(catalog []procedure.Procedure) (Scorecard, error) {
+	clean := Scorecard{Version: s.Version}
 	systems, titles := map[string]bool{}, map[string]bool{}
 	for n, system := range s.Systems {
 		kept := System{Title: strings.TrimSpace(system.Title)}
 		switch {
 		case kept.Title == "":
-			return s, newSheetError("第 %d 个指标体系未填写名称。", n+1)
+			return s, newScorecardError("第 %d 个指标体系未填写名称。", n+1)
 		case systems[kept.Title]:
-			return s, newSheetError("指标体系名称「%s」重复，请修改。", kept.Title)
+			return s, newScorecardError("指标体系名称「%s」重复，请修改。", kept.Title)
 		}
 
 		systems[kept.Title] = true
@@ -44,15 +44,15 @@ func (s Sheet) Normalize(catalog []procedure.Procedure) (Sheet, error) {
 			one.Title = strings.TrimSpace(one.Title)
 			switch {
 			case one.Title == "":
-				return s, newSheetError("「%s」的第 %d 项指标未填写名称。", kept.Title, m+1)
+				return s, newScorecardError("「%s」的第 %d 项指标未填写名称。", kept.Title, m+1)
 			case titles[one.Title]:
-				return s, newSheetError("指标名称「%s」重复，请修改。", one.Title)
+				return s, newScorecardError("指标名称「%s」重复，请修改。", one.Title)
 			}
 			titles[one.Title] = true
 			one.Source = one.Source.withoutUnusedFields(catalog)
 			one.Each = one.Each && !one.Source.Way.Share()
 			if why := one.validate(catalog); why != "" {
-				return s, newSheetError("「%s」%s。", one.Title, why)
+				return s, newScorecardError("「%s」%s。", one.Title, why)
 			}
 			kept.Indicators = append(kept.Indicators, one)
 		}
@@ -61,7 +61,7 @@ func (s Sheet) Normalize(catalog []procedure.Procedure) (Sheet, error) {
 	}
 
 	if len(titles) > MaxIndicators {
-		return s, newSheetError("指标最多 %d 项，当前为 %d 项。", MaxIndicators, len(titles))
+		return s, newScorecardError("指标最多 %d 项，当前为 %d 项。", MaxIndicators, len(titles))
 	}
 	return clean, nil
 }

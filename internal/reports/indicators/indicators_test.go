@@ -13,18 +13,18 @@ import (
 
 func TestDefault(t *testing.T) {
 	t.Parallel()
-	sheet := Default("XW")
-	checked, err := sheet.Normalize(nil)
+	scorecard := Default("XW")
+	checked, err := scorecard.Normalize(nil)
 	require.NoError(t, err)
-	require.Equal(t, sheet, checked)
+	require.Equal(t, scorecard, checked)
 	var sum Sum
-	for _, system := range sheet.Systems {
+	for _, system := range scorecard.Systems {
 		for _, one := range system.Indicators {
 			sum.Add(one, Score{})
 		}
 	}
 	require.Equal(t, Sum{Weight: 100, Without: 16}, sum)
-	one, _ := sheet.Find("报事解决率")
+	one, _ := scorecard.Find("报事解决率")
 	require.EqualValues(t, "xw-report", one.Source.Kind)
 }
 
@@ -117,14 +117,14 @@ var catalog = []procedure.Procedure{{
 
 func TestChecked(t *testing.T) {
 	t.Parallel()
-	first := func(s *Sheet) *Indicator { return &s.Systems[0].Indicators[0] }
-	from := func(source Source) func(*Sheet) { return func(s *Sheet) { first(s).Source = source } }
-	for says, change := range map[string]func(*Sheet){
-		"个指标体系未填写名称": func(s *Sheet) { s.Systems[0].Title = " " },
-		"指标体系名称「":    func(s *Sheet) { s.Systems[0].Title = s.Systems[1].Title },
-		"项指标未填写名称":   func(s *Sheet) { first(s).Title = "" },
-		"「报事解决率」重复":  func(s *Sheet) { first(s).Title = " 报事解决率" },
-		"不得超过 100":   func(s *Sheet) { s.Systems[2].Indicators[0].Target = 101 },
+	first := func(s *Scorecard) *Indicator { return &s.Systems[0].Indicators[0] }
+	from := func(source Source) func(*Scorecard) { return func(s *Scorecard) { first(s).Source = source } }
+	for says, change := range map[string]func(*Scorecard){
+		"个指标体系未填写名称": func(s *Scorecard) { s.Systems[0].Title = " " },
+		"指标体系名称「":    func(s *Scorecard) { s.Systems[0].Title = s.Systems[1].Title },
+		"项指标未填写名称":   func(s *Scorecard) { first(s).Title = "" },
+		"「报事解决率」重复":  func(s *Scorecard) { first(s).Title = " 报事解决率" },
+		"不得超过 100":   func(s *Scorecard) { s.Systems[2].Indicators[0].Target = 101 },
 		"选择台账":       from(Source{Way: Rows, Kind: "xw-report"}),
 		"选择状态":       from(Source{Way: States, Register: "项目清单"}),
 		"选择事项":       from(Source{Way: Cases}),
@@ -135,8 +135,8 @@ func TestChecked(t *testing.T) {
 			Stage:   "callback",
 			Answers: []procedure.Answer{"gone"},
 		}),
-		"不得同时计入和剔除": func(s *Sheet) { s.Systems[2].Indicators[1].Source.Except = []procedure.Answer{"satisfied"} },
-		"最多 60 项": func(s *Sheet) {
+		"不得同时计入和剔除": func(s *Scorecard) { s.Systems[2].Indicators[1].Source.Except = []procedure.Answer{"satisfied"} },
+		"最多 60 项": func(s *Scorecard) {
 			for i := range MaxIndicators {
 				one := *first(s)
 				one.Title = fmt.Sprint(i)
@@ -144,11 +144,11 @@ func TestChecked(t *testing.T) {
 			}
 		},
 	} {
-		sheet := Default("XW")
-		_, err := sheet.Normalize(catalog)
+		scorecard := Default("XW")
+		_, err := scorecard.Normalize(catalog)
 		require.NoError(t, err)
-		change(&sheet)
-		_, err = sheet.Normalize(catalog)
+		change(&scorecard)
+		_, err = scorecard.Normalize(catalog)
 		require.ErrorContains(t, err, says)
 	}
 }

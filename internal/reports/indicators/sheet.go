@@ -13,8 +13,8 @@ import (
 	"gongzhi/internal/procedure"
 )
 
-// Sheet is the complete list of a district's indicators, in groups.
-type Sheet struct {
+// Scorecard is the complete list of a district's indicators, in groups.
+type Scorecard struct {
 	Version int64    `json:"version" minimum:"0" doc:"the number of times that the district has changed the sheet; 0 if it has the default"`
 	Systems []System `json:"systems" minItems:"1" maxItems:"10"`
 }
@@ -75,27 +75,27 @@ type Source struct {
 //go:embed default.json
 var defaults []byte
 
-// Default returns the sheet of a district that has not saved its own. It refers to the template procedures as that
+// Default returns the scorecard of a district that has not saved its own. It refers to the template procedures as that
 // district would publish them.
-func Default(district string) Sheet {
-	var sheet Sheet
+func Default(district string) Scorecard {
+	var scorecard Scorecard
 	d := json.NewDecoder(bytes.NewReader(defaults))
 	d.DisallowUnknownFields()
-	if err := d.Decode(&sheet); err != nil {
-		panic(fmt.Errorf("the default sheet: %w", err)) // it is embedded, and a test reads it
+	if err := d.Decode(&scorecard); err != nil {
+		panic(fmt.Errorf("the default scorecard: %w", err)) // it is embedded, and a test reads it
 	}
-	for _, system := range sheet.Systems {
+	for _, system := range scorecard.Systems {
 		for i := range system.Indicators {
 			if s := &system.Indicators[i].Source; s.Kind != "" {
 				s.Kind = procedure.Kind(strings.ToLower(district)+"-") + s.Kind
 			}
 		}
 	}
-	return sheet
+	return scorecard
 }
 
 // Find returns the indicator with a title.
-func (s Sheet) Find(title string) (Indicator, bool) {
+func (s Scorecard) Find(title string) (Indicator, bool) {
 	for _, system := range s.Systems {
 		for _, one := range system.Indicators {
 			if one.Title == title {

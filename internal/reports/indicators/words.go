@@ -90,8 +90,8 @@ func joinAnswerLabels(stage procedure.Stage, answers []procedure.Answer, between
 	return strings.Join(list, between)
 }
 
-// Changes returns the differences between two sheets for the audit log, one per changed indicator.
-func Changes(before, after Sheet, catalog []procedure.Procedure) []record.AuditChange {
+// Changes returns the differences between two scorecards for the audit log, one per changed indicator.
+func Changes(before, after Scorecard, catalog []procedure.Procedure) []record.AuditChange {
 	was, first := before.describeIndicators(catalog)
 	is, second := after.describeIndicators(catalog)
 	var list []record.AuditChange
@@ -105,7 +105,7 @@ func Changes(before, after Sheet, catalog []procedure.Procedure) []record.AuditC
 }
 
 // describeIndicators returns a Chinese description of each indicator by its title, and the titles in order.
-func (s Sheet) describeIndicators(catalog []procedure.Procedure) (map[string]string, []string) {
+func (s Scorecard) describeIndicators(catalog []procedure.Procedure) (map[string]string, []string) {
 	lines := map[string]string{}
 	var titles []string
 	for _, system := range s.Systems {

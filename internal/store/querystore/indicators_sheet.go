@@ -12,45 +12,45 @@ import (
 	"gongzhi/internal/store/db"
 )
 
-type indicatorSheetRow struct {
+type scorecardRow struct {
 	District string `gorm:"primaryKey"`
 	Version  int64
 	Body     string
 }
 
-func (indicatorSheetRow) TableName() string { return "indicator_sheets" }
+func (scorecardRow) TableName() string { return "indicator_sheets" }
 
-// IndicatorSheet returns a district's indicator sheet, or the default.
-func (r *Reader) IndicatorSheet(ctx context.Context, district string) (indicators.Sheet, error) {
-	var row indicatorSheetRow
+// Scorecard returns a district's scorecard, or the default.
+func (r *Reader) Scorecard(ctx context.Context, district string) (indicators.Scorecard, error) {
+	var row scorecardRow
 	if err := r.db.Read(ctx).Where("district = ?", district).Limit(1).Find(&row).Error; err != nil {
-		return indicators.Sheet{}, fmt.Errorf("read the indicator sheet: %w", err)
+		return indicators.Scorecard{}, fmt.Errorf("read the indicator sheet: %w", err)
 	}
 	if row.Version == 0 {
 		return indicators.Default(district), nil
 	}
 	systems, err := db.Decode[[]indicators.System](row.Body)
-	return indicators.Sheet{Version: row.Version, Systems: systems}, err
+	return indicators.Scorecard{Version: row.Version, Systems: systems}, err
 }
 
-// SaveIndicatorSheet stores the next version of a district's indicators and audits the changes. It returns
-// indicators.CodeMoved if sheet.Version is not the stored one.
-func (s *Store) SaveIndicatorSheet(
-	ctx context.Context, district record.Unit, sheet indicators.Sheet, changes []record.AuditChange,
+// SaveScorecard stores the next version of a district's indicators and audits the changes. It returns
+// indicators.CodeMoved if scorecard.Version is not the stored one.
+func (s *Store) SaveScorecard(
+	ctx context.Context, district record.Unit, scorecard indicators.Scorecard, changes []record.AuditChange,
 ) error {
-	body, err := db.Encode(sheet.Systems)
+	body, err := db.Encode(scorecard.Systems)
 	if err != nil {
 		return err
 	}
 
-	row := indicatorSheetRow{District: district.Code, Version: sheet.Version + 1, Body: body}
+	row := scorecardRow{District: district.Code, Version: scorecard.Version + 1, Body: body}
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		var written *gorm.DB
-		if sheet.Version == 0 {
+		if scorecard.Version == 0 {
 			written = db.Once(tx, "district").Create(&row)
 		} else {
-			written = tx.Model(&indicatorSheetRow{}).
-				Where("district = ? AND version = ?", district.Code, sheet.Version).
+			written = tx.Model(&scorecardRow{}).
+				Where("district = ? AND version = ?", district.Code, scorecard.Version).
 				Updates(map[string]any{"version": row.Version, "body": body})
 		}
 
@@ -73,7 +73,7 @@ func (s *Store) SaveIndicatorSheet(
 
 // JoinIndicators copies the joining street's indicators to the district, unless the district has set its own.
 func JoinIndicators(o *store.Reorganiser) error {
-	var rows []indicatorSheetRow
+	var rows []scorecardRow
 	if err := o.TX.Where("district = ?", o.Unit).Find(&rows).Error; err != nil || len(rows) == 0 {
 		return err
 	}

@@ -34,7 +34,7 @@ func (s *Service) exportBought(ctx context.Context, in *boughtExportInput) (*res
 	caveat := s.describeBoughtView(ctx, in.Unit).Partial
 	unit := access.From(ctx).Units()[in.Unit]
 	own, ofOthers := separateOthers(rows, unit)
-	sheets := []spreadsheet.Sheet{newBoughtSheet("采购明细", own, year, caveat != "")}
+	sheets := []spreadsheet.Worksheet{newBoughtSheet("采购明细", own, year, caveat != "")}
 	if len(ofOthers) > 0 {
 		sheets = append(sheets, newBoughtSheet(othersSheetName, ofOthers, year, caveat != ""))
 	}
@@ -71,8 +71,8 @@ const (
 )
 
 // newBoughtSheet returns the sheet of a year's purchases with their totals. isPart says that the reader sees only some.
-func newBoughtSheet(name string, rows []boughtRow, year int, isPart bool) spreadsheet.Sheet {
-	sheet := spreadsheet.Sheet{
+func newBoughtSheet(name string, rows []boughtRow, year int, isPart bool) spreadsheet.Worksheet {
+	sheet := spreadsheet.Worksheet{
 		Name:  name,
 		Texts: []float64{14, 30, 18, 18, 16, 16, 20, 12, 22, 22, 16, 26, 15, 15, 15, 12, 20, 20, 14, 16, 12, 10, 30},
 		Heads: []any{
@@ -220,7 +220,7 @@ func addKnownSums(sums []*int64) *int64 {
 }
 
 // newBoughtNotes returns the sheet that says what the table counts. unit is that of the filter, if there is one.
-func newBoughtNotes(today calendar.Date, unit record.Unit) spreadsheet.Sheet {
+func newBoughtNotes(today calendar.Date, unit record.Unit) spreadsheet.Worksheet {
 	scope := "本岗位可查看的采购"
 	switch {
 	case unit.Level == procedure.Community:
@@ -237,7 +237,7 @@ func newBoughtNotes(today calendar.Date, unit record.Unit) spreadsheet.Sheet {
 		"约定金额：列入合同台账的同其合同金额，含补充合同和协议减价，不因解除、结算或减价验收而改变；办件中登记的为批准的金额。",
 		"本年支付按支付、退回的日期计算，累计支付为截至导出时各年度之和，均已减去退回的款项，不含银行退票的支付和保证金。金额空白表示不详。",
 	}
-	return spreadsheet.Sheet{
+	return spreadsheet.Worksheet{
 		Name:  "说明",
 		Heads: []any{"年度采购明细表"},
 		Texts: []float64{100},

@@ -26,7 +26,7 @@ func (s *Service) exportContracts(ctx context.Context, in *contractsExportInput)
 		return nil, err
 	}
 
-	register := spreadsheet.Sheet{
+	register := spreadsheet.Worksheet{
 		Name:  "合同台账",
 		Texts: []float64{18, 30, 24, 30, 12, 12, 14, 14, 14, 14, 12, 10, 14, 10},
 		Heads: []any{
@@ -72,7 +72,7 @@ func (s *Service) exportContracts(ctx context.Context, in *contractsExportInput)
 	}
 
 	title := "政府购买服务合同 " + calendar.DateOf(s.Clock.Now()).String()
-	sheets := spreadsheet.WithCaveat([]spreadsheet.Sheet{register, years}, s.describeView(ctx, in.Unit).Partial)
+	sheets := spreadsheet.WithCaveat([]spreadsheet.Worksheet{register, years}, s.describeView(ctx, in.Unit).Partial)
 	file, err := rest.Workbook(ctx, title, sheets, "签订日期", "合同止日", "最近付款期限")
 	if err != nil {
 		return nil, err
@@ -109,8 +109,8 @@ func (c ContractRow) describeState() string {
 }
 
 // newYearsSheet returns the empty sheet of payments by year.
-func newYearsSheet() spreadsheet.Sheet {
-	return spreadsheet.Sheet{
+func newYearsSheet() spreadsheet.Worksheet {
+	return spreadsheet.Worksheet{
 		Name:  "分年度支付",
 		Texts: []float64{18, 30, 24, 30, 8, 14, 14, 14},
 		Heads: []any{"合同编号", "合同名称", "购买主体", "承接单位", "年度", "支付（元）", "退回（元）", "净支付（元）"},
@@ -146,7 +146,7 @@ func (s *Service) exportContract(ctx context.Context, in *contractExportInput) (
 	}
 
 	view := s.contractView(h, contracts.Limits{}) // what is due is not in the workbook
-	stages := spreadsheet.Sheet{
+	stages := spreadsheet.Worksheet{
 		Name:  "节点",
 		Texts: []float64{20, 12, 30, 30, 14, 10, 24, 14, 14, 14},
 		Heads: []any{
@@ -179,13 +179,13 @@ func (s *Service) exportContract(ctx context.Context, in *contractExportInput) (
 		}
 	}
 
-	lines := spreadsheet.Sheet{
+	lines := spreadsheet.Worksheet{
 		Name:  "经过",
 		Texts: []float64{7, 17, 14, 16, 90},
 		Heads: []any{"序号", "登记时间", "事项", "登记人", "内容"},
 	}
 
-	ledger := spreadsheet.Sheet{
+	ledger := spreadsheet.Worksheet{
 		Name:  "账簿",
 		Texts: []float64{7, 14, 18, 18, 14},
 		Heads: []any{"序号", "事项", "转出", "转入", "金额（元）"},
@@ -213,9 +213,9 @@ func (s *Service) exportContract(ctx context.Context, in *contractExportInput) (
 		}
 	}
 
-	sheets := []spreadsheet.Sheet{stages, lines, ledger}
+	sheets := []spreadsheet.Worksheet{stages, lines, ledger}
 	if members := view.Terms.Provider.Members; len(members) > 0 {
-		firms := spreadsheet.Sheet{
+		firms := spreadsheet.Worksheet{
 			Name:  "联合体",
 			Texts: []float64{30, 22, 10, 10},
 			Heads: []any{"成员", "统一社会信用代码", "身份", "份额（%）"},

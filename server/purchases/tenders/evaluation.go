@@ -29,14 +29,14 @@ type Evaluation struct {
 
 // CommitteeMember is a member of the committee, with the marks and actions entered through a link.
 type CommitteeMember struct {
-	Name     string            `json:"name"`
-	Expert   bool              `json:"expert"`
-	Link     string            `json:"link" enum:"none,sent,used,expired" doc:"the state of the member's link; used: the member has declared to have no tie to a bidder"`
-	Sheets   []purchases.Sheet `json:"sheets"`
-	Asked    string            `json:"asked,omitempty" doc:"the matter that the member is asked to look at again"`
-	Replaced string            `json:"replaced,omitempty" doc:"the reason why the member was replaced"`
-	Reissued string            `json:"reissued,omitempty" doc:"the reason why the member last got a new link after scoring"`
-	History  []CommitteeEntry  `json:"history"`
+	Name     string                 `json:"name"`
+	Expert   bool                   `json:"expert"`
+	Link     string                 `json:"link" enum:"none,sent,used,expired" doc:"the state of the member's link; used: the member has declared to have no tie to a bidder"`
+	Sheets   []purchases.ScoreSheet `json:"sheets"`
+	Asked    string                 `json:"asked,omitempty" doc:"the matter that the member is asked to look at again"`
+	Replaced string                 `json:"replaced,omitempty" doc:"the reason why the member was replaced"`
+	Reissued string                 `json:"reissued,omitempty" doc:"the reason why the member last got a new link after scoring"`
+	History  []CommitteeEntry       `json:"history"`
 }
 
 // CommitteeEntry is one step in a member's history.
@@ -265,7 +265,7 @@ func (s *Service) evaluationView(
 			Name:     member.Name,
 			Expert:   member.Expert,
 			Link:     "sent",
-			Sheets:   append([]purchases.Sheet{}, member.Sheets...),
+			Sheets:   append([]purchases.ScoreSheet{}, member.Sheets...),
 			Asked:    member.Asked,
 			Replaced: member.Replaced,
 			Reissued: member.Reissued,

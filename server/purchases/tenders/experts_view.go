@@ -109,7 +109,7 @@ func (s *Service) scoringPage(
 		}
 
 		var saved []string
-		at := slices.IndexFunc(v.member.Sheets, func(s purchases.Sheet) bool { return s.Bidder == b.Label })
+		at := slices.IndexFunc(v.member.Sheets, func(s purchases.ScoreSheet) bool { return s.Bidder == b.Label })
 		if at >= 0 {
 			saved, row.Total = strings.Fields(v.member.Sheets[at].Marks), v.member.Sheets[at].Total
 		}

@@ -216,10 +216,10 @@ func (p *consentPoll) checkSheets() {
 		return
 	}
 
-	var page struct{ Items []ballot.Sheet }
+	var page struct{ Items []ballot.PaperBallot }
 	p.W.Auditor.Get("/polls/" + p.Number + "/sheets?limit=200").Into(&page)
 	for _, s := range page.Items {
-		if s.State != ballot.SheetCounted && (s.Aside == nil || s.Aside.Reason == "") {
+		if s.State != ballot.PaperCounted && (s.Aside == nil || s.Aside.Reason == "") {
 			p.Failf("consent.lost", "the vote is counted, and ballot %s is %s", s.Voter, s.State)
 		}
 	}

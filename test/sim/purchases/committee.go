@@ -153,7 +153,7 @@ func (m *committeeTurn) invite(name string, form sim.Object) *expertBrowser {
 }
 
 func (m *committeeTurn) stored() (form struct {
-	Sheets   []purchases.Sheet
+	Sheets   []purchases.ScoreSheet
 	Replaced []purchases.Replacement
 }) {
 	m.W.Observe()
@@ -204,7 +204,7 @@ func (m *committeeTurn) scoreOnline(judge string) {
 		}
 		stored := m.stored().Sheets
 		for _, s := range own {
-			want := purchases.Sheet{
+			want := purchases.ScoreSheet{
 				Expert: judge,
 				Bidder: fmt.Sprint(s["bidder"]),
 				Marks:  fmt.Sprint(s["marks"]),
@@ -238,7 +238,7 @@ func (m *committeeTurn) replaceMember() {
 	m.checks = append(m.checks, func() {
 		stored := m.stored()
 		if !slices.Contains(stored.Replaced, purchases.Replacement{Name: name, Why: "中途生病"}) ||
-			slices.ContainsFunc(stored.Sheets, func(s purchases.Sheet) bool { return s.Expert == name }) {
+			slices.ContainsFunc(stored.Sheets, func(s purchases.ScoreSheet) bool { return s.Expert == name }) {
 			m.Failf("committee.replaced", "%s was replaced, and the report has %v", name, stored)
 		}
 	})

@@ -23,7 +23,7 @@ func ReadCriteria(lines []purchases.Criterion) (all []rules.Criterion) {
 
 // ReadSheets parses the marks and totals into hundredths of a point. It refuses an unfinished sheet, and text
 // that is not a number.
-func ReadSheets(sheets []purchases.Sheet) ([]rules.ScoreSheet, error) {
+func ReadSheets(sheets []purchases.ScoreSheet) ([]rules.ScoreSheet, error) {
 	all := make([]rules.ScoreSheet, len(sheets))
 	for i, s := range sheets {
 		all[i] = rules.ScoreSheet{Expert: s.Expert, Bidder: s.Bidder, Total: purchases.ParseHundredths(s.Total)}

@@ -14,7 +14,7 @@ const FullMarks = 100_00
 
 // AddSheets adds the members' marks to the valid bidders in s. It returns the exact mean of each bidder whose sheets
 // are complete and correct.
-func AddSheets(s *purchases.Standings, scoring rules.Scoring, sheets []purchases.Sheet) map[string]*big.Rat {
+func AddSheets(s *purchases.Standings, scoring rules.Scoring, sheets []purchases.ScoreSheet) map[string]*big.Rat {
 	means := map[string]*big.Rat{}
 	for i := range s.Bidders {
 		b := &s.Bidders[i]
@@ -25,7 +25,7 @@ func AddSheets(s *purchases.Standings, scoring rules.Scoring, sheets []purchases
 		var correct []rules.ScoreSheet
 		for _, expert := range s.Experts {
 			marks := purchases.MemberMarks{Expert: expert, Marks: []string{}}
-			at := slices.IndexFunc(sheets, func(t purchases.Sheet) bool {
+			at := slices.IndexFunc(sheets, func(t purchases.ScoreSheet) bool {
 				return t.Expert == expert && t.Bidder == b.Label
 			})
 			if at >= 0 {

@@ -19,7 +19,7 @@ type Criterion struct {
 	Objective bool `json:"objective,omitempty"`
 }
 
-// ScoreSheet is the score sheet (评分表) with the marks that one member of the committee has given one supplier.
+// ScoreSheet (评分表) has the marks that one member of the committee has given one supplier.
 type ScoreSheet struct {
 	Expert string `json:"expert"`
 	Bidder string `json:"bidder"`

@@ -20,7 +20,7 @@ import (
 //go:embed notice.txt
 var template string
 
-// Placeholders holds the placeholders of a notice.
+// Placeholders holds the values that fill the template of a notice.
 type Placeholders struct {
 	Series string         `doc:"文头" help:"红线上方的红色文字，如“潮声社区第7届居民委员会换届选举公告”；非系列公告为空"`
 	No     string         `doc:"期号" help:"系列公告中的序号，如 2-1"`

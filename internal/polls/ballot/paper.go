@@ -101,7 +101,7 @@ func (s PaperBallot) WasEntered() bool {
 	return s.First != nil || slices.ContainsFunc(s.Earlier, func(f EarlierPaper) bool { return len(f.Entries) > 0 })
 }
 
-// History returns an EarlierSheet, without choices or proxies, for each time that the paper ballot was set aside,
+// History returns an EarlierPaper, without choices or proxies, for each time that the paper ballot was set aside,
 // including
 // now, oldest first.
 func (s PaperBallot) History() []EarlierPaper {

@@ -17,8 +17,8 @@ import (
 // warned of anything that nobody else has approved. If the payer goes ahead, the warnings are stored with the answer,
 // and other people are notified.
 
-// loadMoneyEvents returns the events of a case that money.Read needs.
-func (s *Service) loadMoneyEvents(ctx context.Context, c record.Case) ([]procedure.Event, error) {
+// LoadMoneyEvents returns the events of a case that money.Read needs.
+func (s *Service) LoadMoneyEvents(ctx context.Context, c record.Case) ([]procedure.Event, error) {
 	events, err := s.Reader.EventsOfTypes(ctx, c.Number, c.Seq, money.EventTypes())
 	if err != nil {
 		return nil, err
@@ -37,13 +37,13 @@ func (s *Service) MoneyApprovers(ctx context.Context, number string) ([]procedur
 	if len(loaded.Proc.TypedMoney()) == 0 && loaded.Case.Parent != "" {
 		return s.MoneyApprovers(ctx, loaded.Case.Parent)
 	}
-	events, err := s.loadMoneyEvents(ctx, loaded.Case)
+	events, err := s.LoadMoneyEvents(ctx, loaded.Case)
 	return money.Read(loaded.Proc, events).Approvers(), err
 }
 
-// loadPayment returns the payment that payer would record at a stage, for the unit and the period of a task. form is
+// LoadPayment returns the payment that payer would record at a stage, for the unit and the period of a task. form is
 // nil if he enters nothing.
-func (s *Service) loadPayment(
+func (s *Service) LoadPayment(
 	ctx context.Context, loaded Loaded, stage procedure.Stage, t record.Task, payer procedure.Actor,
 	form json.RawMessage,
 ) (money.Payment, error) {
@@ -51,7 +51,7 @@ func (s *Service) loadPayment(
 	if err != nil {
 		return money.Payment{}, err
 	}
-	events, err := s.loadMoneyEvents(ctx, loaded.Case)
+	events, err := s.LoadMoneyEvents(ctx, loaded.Case)
 	if err != nil {
 		return money.Payment{}, err
 	}
@@ -86,7 +86,7 @@ func (s *Service) describePayment(
 		}
 	}
 
-	payment, err := s.loadPayment(ctx, loaded, stage, open, payer, form)
+	payment, err := s.LoadPayment(ctx, loaded, stage, open, payer, form)
 	if err != nil {
 		return nil, err
 	}
@@ -122,12 +122,12 @@ func (s *Service) doubtRefusedRecipient(
 		return nil, nil
 	}
 
-	events, err := s.loadMoneyEvents(ctx, loaded.Case)
+	events, err := s.LoadMoneyEvents(ctx, loaded.Case)
 	if err != nil {
 		return nil, err
 	}
 
-	reader := s.newPayoutReader(ctx, loaded, events, nil, Reading{})
+	reader := s.NewPayoutReader(ctx, loaded, events, nil, Reading{})
 	return reader.DoubtRefusedRecipient(ctx, t, form, loaded.happened)
 }
 
@@ -143,7 +143,7 @@ func (s *Service) addPaymentDoubts(ctx context.Context, loaded Loaded, t record.
 	if a.Command.Amended != nil {
 		form = a.Input.Fields
 	}
-	payment, err := s.loadPayment(ctx, loaded, stage, t, a.Command.Actor, form)
+	payment, err := s.LoadPayment(ctx, loaded, stage, t, a.Command.Actor, form)
 	if err != nil {
 		return err
 	}
@@ -163,7 +163,7 @@ func (s *Service) addPaymentDoubts(ctx context.Context, loaded Loaded, t record.
 
 	a.Input.Warnings = slices.Concat(a.Input.Warnings, payment.Doubts(), ofRefusal, ofInvoices)
 	if loaded.happened != nil && loaded.Proc.Definition != "" { // a built-in procedure pays today's values
-		events, err := s.loadMoneyEvents(ctx, loaded.Case)
+		events, err := s.LoadMoneyEvents(ctx, loaded.Case)
 		if err != nil {
 			return err
 		}

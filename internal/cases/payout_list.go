@@ -75,7 +75,7 @@ func (r *formReader) readPayments(ctx context.Context, list []record.Case, f pay
 			loaded.Who = access.From(ctx)
 		}
 
-		reader := r.service.newPayoutReader(ctx, loaded, events, hidden, noted)
+		reader := r.service.NewPayoutReader(ctx, loaded, events, hidden, noted)
 		reader.Filter = f
 		found, err := reader.ReadRows(ctx)
 		if err != nil {
@@ -83,7 +83,7 @@ func (r *formReader) readPayments(ctx context.Context, list []record.Case, f pay
 		}
 		all = append(all, slicex.Filter(found, payouts.Payout.HasSum)...)
 	}
-	return r.service.withVouchers(ctx, all)
+	return r.service.WithVouchers(ctx, all)
 }
 
 // readPaidEvents returns what payouts.Ledger needs of those cases that have a paying task, by case number.

@@ -24,8 +24,8 @@ func (loaded Loaded) Ledger() payouts.Ledger {
 	return payouts.Ledger{Proc: loaded.Proc, Tasks: loaded.Tasks}
 }
 
-// newPayoutReader returns the reader of a case's payments. events are those of loadMoneyEvents.
-func (s *Service) newPayoutReader(
+// NewPayoutReader returns the reader of a case's payments. events are those of loadMoneyEvents.
+func (s *Service) NewPayoutReader(
 	ctx context.Context, loaded Loaded, events []procedure.Event, hidden []string, noted Reading,
 ) payouts.Reader {
 	reader := payouts.Reader{
@@ -93,8 +93,8 @@ func (s *Service) newPayoutForm(
 	return f, nil
 }
 
-// withVouchers returns the rows with the names of the files that are their vouchers.
-func (s *Service) withVouchers(ctx context.Context, all []payouts.Payout) ([]payments.Row, error) {
+// WithVouchers returns the rows with the names of the files that are their vouchers.
+func (s *Service) WithVouchers(ctx context.Context, all []payouts.Payout) ([]payments.Row, error) {
 	files := map[string]record.Attachment{}
 	ids := slicex.FlatMap(all, func(p payouts.Payout) []string { return p.Files })
 	for part := range slices.Chunk(ids, formBatchSize) {

@@ -31,7 +31,7 @@ func (s *Service) loadAuthors(ctx context.Context, loaded Loaded) ([]money.Autho
 		return authors, nil
 	}
 
-	events, err := s.loadMoneyEvents(ctx, loaded.Case)
+	events, err := s.LoadMoneyEvents(ctx, loaded.Case)
 	if err != nil {
 		return nil, err
 	}

@@ -61,7 +61,7 @@ func (s *Service) offerBatch(ctx context.Context, row *TaskRow) error {
 
 	stage, _ := loaded.Proc.Stage(task.Stage)
 	offer := BatchOffer{Seen: loaded.Case.Seq, Pays: stage.CanPay()}
-	if offer.Singly, err = s.explainSingly(ctx, loaded, task); err != nil {
+	if offer.Singly, err = s.ExplainSingly(ctx, loaded, task); err != nil {
 		return err
 	}
 	if offer.Displays, err = s.leadsToNotice(ctx, loaded.Proc, task.Stage); err != nil {
@@ -155,9 +155,9 @@ func (s *Service) findBatchSum(ctx context.Context, loaded Loaded, t record.Task
 	return form.ReadPayment(p, amounts, payee), nil
 }
 
-// explainSingly returns why the user must open a task to answer it, or "" if he need not. The list of payments leaves
+// ExplainSingly returns why the user must open a task to answer it, or "" if he need not. The list of payments leaves
 // out a due payment for the same reasons.
-func (s *Service) explainSingly(ctx context.Context, loaded Loaded, t record.Task) (string, error) {
+func (s *Service) ExplainSingly(ctx context.Context, loaded Loaded, t record.Task) (string, error) {
 	if loaded.Case.Correction != nil {
 		return "有待确认的更正，须单独办理", nil
 	}
@@ -253,7 +253,7 @@ func (r *taskRequest) checkBatch(ctx context.Context) error {
 		return procedure.ChangedSinceSeen()
 	}
 
-	why, err := r.service.explainSingly(ctx, r.loaded, r.task)
+	why, err := r.service.ExplainSingly(ctx, r.loaded, r.task)
 	if why == "" || err != nil {
 		return err
 	}

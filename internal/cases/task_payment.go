@@ -49,7 +49,7 @@ func (s *Service) findTaskPayment(ctx context.Context, p procedure.Procedure, t 
 func (s *Service) findDuePayout(
 	ctx context.Context, loaded Loaded, stage procedure.Stage, t record.Task,
 ) (*awaited.Payment, error) {
-	payment, err := s.loadPayment(ctx, loaded, stage, t, procedure.Actor{}, nil)
+	payment, err := s.LoadPayment(ctx, loaded, stage, t, procedure.Actor{}, nil)
 	if err != nil {
 		return nil, err
 	}

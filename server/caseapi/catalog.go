@@ -53,7 +53,7 @@ func (s *Service) listProcedures(ctx context.Context, _ *rest.None) (*rest.Reply
 			Unused:   slices.Contains(unused, s.Cases.Groups[p.Kind]),
 		}
 
-		if card.NoticeList, card.PayoutList, err = s.Cases.OfferedLists(ctx, p); err != nil {
+		if card.NoticeList, card.PayoutList, err = s.tickedLists().OfferedLists(ctx, p); err != nil {
 			return nil, err
 		}
 

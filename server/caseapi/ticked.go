@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"gongzhi/internal/access"
-	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/ticked"
 	"gongzhi/internal/procedure"
 	"gongzhi/server/rest"
 )
@@ -14,7 +14,7 @@ import (
 // short for them.
 
 func (s *Service) tickedRoutes() []rest.Route {
-	limit := fmt.Sprintf("仅用于本区设计的事项。一次最多 %d 件，超出时返回 422 list.many。", cases.MaxTicked)
+	limit := fmt.Sprintf("仅用于本区设计的事项。一次最多 %d 件，超出时返回 422 list.many。", ticked.MaxCases)
 	return []rest.Route{
 		rest.Post("/documents/notice-list", "noticeList", access.Sees, "预览、打印公示名单",
 			rest.Bind(s.previewNoticeList)).WithoutKey().
@@ -35,8 +35,8 @@ type TickedCases struct {
 
 // NoticeList is the poster of several cases' notices (公示名单).
 type NoticeList struct {
-	HTML    string          `json:"html,omitempty" doc:"the page to print; absent if no case has a notice"`
-	LeftOut []cases.LeftOut `json:"left_out" doc:"the cases that are not on the poster"`
+	HTML    string           `json:"html,omitempty" doc:"the page to print; absent if no case has a notice"`
+	LeftOut []ticked.LeftOut `json:"left_out" doc:"the cases that are not on the poster"`
 }
 
 func (s *Service) previewNoticeList(ctx context.Context, in *rest.Body[TickedCases]) (*rest.Reply[NoticeList], error) {
@@ -58,4 +58,8 @@ func (s *Service) downloadNoticeList(ctx context.Context, in *rest.Body[TickedCa
 		err = procedure.Conflictf("document.not_yet", "所选办件均没有可列入名单的公示。")
 	}
 	return streamWord(file, err)
+}
+
+func (s *Service) tickedLists() ticked.Service {
+	return ticked.Service{Cases: s.Cases, Definitions: s.Cases.Definitions, Lists: s.Cases.Lists}
 }

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"strings"
 
-	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/ticked"
 	"gongzhi/internal/payments"
 	"gongzhi/internal/record"
 	"gongzhi/internal/slicex"
@@ -17,7 +17,7 @@ import (
 // log. Each state has a sheet of its own, and so has what must not be paid, so that nobody pays by overlooking a
 // remark.
 func (s *Service) exportPayoutList(ctx context.Context, in *rest.Body[TickedCases]) (*rest.Stream, error) {
-	payouts, left, err := s.Cases.ListPayouts(ctx, in.Body.Cases)
+	payouts, left, err := s.tickedLists().ListPayouts(ctx, in.Body.Cases)
 	if err != nil {
 		return nil, err
 	}
@@ -34,7 +34,7 @@ func (s *Service) exportPayoutList(ctx context.Context, in *rest.Body[TickedCase
 			Name:  "未列入",
 			Heads: []any{"办件编号", "标题", "原因"},
 			Texts: []float64{20, 36, 60},
-			Rows:  slicex.Map(left, func(l cases.LeftOut) []any { return []any{l.Case, l.Title, l.Reason} }),
+			Rows:  slicex.Map(left, func(l ticked.LeftOut) []any { return []any{l.Case, l.Title, l.Reason} }),
 		})
 	}
 	title := "发放表 " + s.Clock.Today()

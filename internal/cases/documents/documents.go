@@ -47,9 +47,6 @@ type Cases interface {
 	LoadForReading(ctx context.Context, number string) (cases.Loaded, error)
 	Printing() printing.Service
 	TakesObjections(c record.Case, n record.Notice) bool
-	VisitTicked(
-		ctx context.Context, numbers []string, visit func(cases.Loaded) ([]string, error),
-	) ([]cases.LeftOut, error)
 }
 
 // Reader reads the events that bring files, and the withdrawals of files.

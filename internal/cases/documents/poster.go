@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/ticked"
 	"gongzhi/internal/document"
 	"gongzhi/internal/document/noticedoc"
 	"gongzhi/internal/procedure"
@@ -17,10 +18,10 @@ import (
 // the links for objections. The poster is dated by its latest notice.
 func (s Service) FillNoticeList(
 	ctx context.Context, numbers []string, origin string,
-) (*document.File, []cases.LeftOut, error) {
+) (*document.File, []ticked.LeftOut, error) {
 	var listed []noticedoc.Listed
-	left, err := s.cases.VisitTicked(ctx, numbers, func(loaded cases.Loaded) ([]string, error) {
-		if ended := loaded.DescribeEarlyEnd(); ended != "" {
+	left, err := ticked.Visit(ctx, s.cases, numbers, func(loaded cases.Loaded) ([]string, error) {
+		if ended := ticked.DescribeEarlyEnd(loaded); ended != "" {
 			return []string{ended}, nil
 		}
 		notices, err := s.cases.CaseNotices(ctx, loaded.Case.Number)

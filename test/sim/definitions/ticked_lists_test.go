@@ -13,6 +13,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/ticked"
 	"gongzhi/internal/document/documenttest"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
@@ -53,7 +54,7 @@ func (e elders) display(name string, age int) *sim.Case {
 	return c
 }
 
-func ticked(all ...*sim.Case) sim.Object {
+func choose(all ...*sim.Case) sim.Object {
 	return sim.Object{"cases": slicex.Map(all, func(c *sim.Case) string { return c.Number })}
 }
 
@@ -66,7 +67,7 @@ type payoutList struct {
 }
 
 func readPayoutList(t *testing.T, by *sim.Actor, all ...*sim.Case) payoutList {
-	book := filetest.OpenWorkbook(t, by.Post("/documents/payout-list.xlsx", ticked(all...)).Must().Body)
+	book := filetest.OpenWorkbook(t, by.Post("/documents/payout-list.xlsx", choose(all...)).Must().Body)
 	list := payoutList{rows: map[string]map[string]string{}, totals: map[string]string{}, leftOut: map[string]string{}}
 	require.Equal(t, "待发放", book.GetSheetName(0), "the bank is given the first sheet")
 	for _, sheet := range []string{"已退票", "已发放", "待发放"} {
@@ -125,12 +126,12 @@ func TestOnePosterHasTheNoticesOfTheTickedCases(t *testing.T) {
 		withdrawn := e.display("刘四", 83)
 		beginChange(withdrawn, e.director, "gone").Must()
 		sim.SendAnswer(withdrawn, "gone", "lapsed", sim.Reply{By: e.director, Opinion: "已去世"}).Must()
-		all := ticked(first, second, early, withdrawn, first)
+		all := choose(first, second, early, withdrawn, first)
 
 		var list caseapi.NoticeList
 		e.director.Post("/documents/notice-list", all).Into(&list)
 		require.Equal(t, []string{early.Number, withdrawn.Number},
-			slicex.Map(list.LeftOut, func(l cases.LeftOut) string { return l.Case }))
+			slicex.Map(list.LeftOut, func(l ticked.LeftOut) string { return l.Case }))
 		require.Equal(t, 2, strings.Count(list.HTML, "data:image/png"), "each notice has its own code for objections")
 		require.NotContains(t, list.HTML, "<b>二")
 		papers := w.Auditor.Get("/deeds?kind=" + string(record.AuditReading)).Must()
@@ -153,12 +154,12 @@ func TestOnePosterHasTheNoticesOfTheTickedCases(t *testing.T) {
 
 		stranger := w.Actor(w.Communities[1].Code, procedure.CommunityDirector)
 		list = caseapi.NoticeList{}
-		stranger.Post("/documents/notice-list", ticked(first)).Into(&list)
+		stranger.Post("/documents/notice-list", choose(first)).Into(&list)
 		require.Empty(t, list.HTML)
 		require.Empty(t, list.LeftOut[0].Title)
-		require.True(t, stranger.Post("/documents/notice-list.docx", ticked(first)).Says("document.not_yet"))
+		require.True(t, stranger.Post("/documents/notice-list.docx", choose(first)).Says("document.not_yet"))
 
-		many := sim.Object{"cases": slices.Repeat([]string{first.Number}, cases.MaxTicked+1)}
+		many := sim.Object{"cases": slices.Repeat([]string{first.Number}, ticked.MaxCases+1)}
 		require.True(t, e.director.Post("/documents/notice-list", many).Says("list.many"))
 
 		var cards []caseapi.ProcedureCard
@@ -174,12 +175,12 @@ func TestAPosterHasTheLatestNotice(t *testing.T) {
 		r := fileSmallRelief(w, false)
 		r.propose(t, r.clerk)
 		var list caseapi.NoticeList
-		r.clerk.Post("/documents/notice-list", ticked(r.Case)).Into(&list)
+		r.clerk.Post("/documents/notice-list", choose(r.Case)).Into(&list)
 		require.Contains(t, list.HTML, "拟给予")
 		require.NotContains(t, list.HTML, "data:image/png", "the period for objections is over")
 
 		sim.AgreeAt(r.Case, "small")
-		r.clerk.Post("/documents/notice-list", ticked(r.Case)).Into(&list)
+		r.clerk.Post("/documents/notice-list", choose(r.Case)).Into(&list)
 		sim.RequireWords(t, list.HTML, "临时救助确认决定公布名单", "确认给予")
 		require.NotContains(t, list.HTML, "公示期")
 	})

@@ -1,4 +1,4 @@
-package cases
+package debts
 
 import (
 	"context"
@@ -10,6 +10,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/cases/awaited"
+	"gongzhi/internal/cases/casecache"
 	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/cases/damage"
 	"gongzhi/internal/procedure"
@@ -19,8 +20,8 @@ import (
 
 // newDebtor returns a workplace whose case was withdrawn today. Its end has dropped the review, in which the bureau's
 // clerk would have paid. Like a deposit, the money is due within five working days.
-func newDebtor() *workplace {
-	w := newWorkplace()
+func newDebtor() *casestest.Workplace {
+	w := casestest.NewWorkplace()
 	w.Case.State = procedure.Withdrawn
 	w.Case.ClosedAt = new(w.Now)
 	w.Case.ChangedAt = w.Now
@@ -36,10 +37,30 @@ func newDebtor() *workplace {
 	return w
 }
 
-// debts returns what the desk lists, which must be what the case's page shows.
-func (w *workplace) debts(t *testing.T) []awaited.Duty {
+// workplaceStore is the store of a workplace, in which no test disputes a settlement.
+type workplaceStore struct{ casestest.Store }
+
+func (workplaceStore) DisputeSettlement(context.Context, string, record.Settlement) error {
+	return assert.AnError
+}
+
+func serviceOf(w *casestest.Workplace) Service {
+	store := workplaceStore{casestest.Store{W: w}}
+	return Service{
+		Access:  w.Access,
+		Reader:  store,
+		Lists:   store,
+		Writer:  store,
+		Intakes: w.Intakes,
+		Clock:   w.Clock(),
+		HasDebt: &casecache.Cache[bool]{},
+	}
+}
+
+// listDebts returns what the desk lists, which must be what the case's page shows.
+func listDebts(t *testing.T, w *casestest.Workplace) []awaited.Duty {
 	t.Helper()
-	source := w.service.Debts().Source()
+	source := serviceOf(w).Source()
 	listed, err := source.List(t.Context(), awaited.DutyFilter{})
 	require.NoError(t, err)
 	ofCase, err := source.OfCase(t.Context(), w.Case)
@@ -52,36 +73,40 @@ func TestWhichEndsLeaveADebt(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {
 		name   string
-		change func(*workplace)
+		change func(*casestest.Workplace)
 		owes   bool
 	}{
-		{name: "a withdrawn case owes", change: func(*workplace) {}, owes: true},
+		{name: "a withdrawn case owes", change: func(*casestest.Workplace) {}, owes: true},
 		{
 			name:   "a terminated case owes",
-			change: func(w *workplace) { w.Case.State = procedure.Terminated },
+			change: func(w *casestest.Workplace) { w.Case.State = procedure.Terminated },
 			owes:   true,
 		},
 		{
 			name:   "a completed case does not",
-			change: func(w *workplace) { w.Case.State = procedure.Completed },
+			change: func(w *casestest.Workplace) { w.Case.State = procedure.Completed },
 			owes:   false,
 		},
-		{name: "a case that had paid does not", change: func(w *workplace) { w.Review().DropCause = "" }, owes: false},
+		{
+			name:   "a case that had paid does not",
+			change: func(w *casestest.Workplace) { w.Review().DropCause = "" },
+			owes:   false,
+		},
 		{
 			name: "a procedure without debts does not",
-			change: func(w *workplace) {
+			change: func(w *casestest.Workplace) {
 				w.SetIntake(func(intake *hook.Intake) { intake.FindDebt = nil })
 			},
 			owes: false,
 		},
 		{
 			name:   "a settled debt is not listed",
-			change: func(w *workplace) { w.Settlement = &record.Settlement{} },
+			change: func(w *casestest.Workplace) { w.Settlement = &record.Settlement{} },
 			owes:   false,
 		},
 		{
 			name:   "a debt is still listed after ten years",
-			change: func(w *workplace) { w.Now = w.Now.AddDate(10, 0, 0) },
+			change: func(w *casestest.Workplace) { w.Now = w.Now.AddDate(10, 0, 0) },
 			owes:   true,
 		},
 	} {
@@ -89,16 +114,16 @@ func TestWhichEndsLeaveADebt(t *testing.T) {
 			w := newDebtor()
 			c.change(w)
 
-			assert.Equal(t, c.owes, len(w.debts(t)) == 1)
+			assert.Equal(t, c.owes, len(listDebts(t, w)) == 1)
 		})
 	}
 }
 
 func TestOnlyACaseThatIsKnownToOweNothingIsNotReadAgain(t *testing.T) {
 	t.Parallel()
-	hasPaid := func(w *workplace) { w.Review().DropCause = "" }
+	hasPaid := func(w *casestest.Workplace) { w.Review().DropCause = "" }
 	lost := damage.Of(casestest.GrantNumber, assert.AnError)
-	isUnreadable := func(w *workplace) {
+	isUnreadable := func(w *casestest.Workplace) {
 		w.Case.State = procedure.Terminated
 		w.SetIntake(func(intake *hook.Intake) {
 			intake.FindDebt = func(context.Context, hook.Interruption) (*hook.Debt, error) {
@@ -109,21 +134,21 @@ func TestOnlyACaseThatIsKnownToOweNothingIsNotReadAgain(t *testing.T) {
 
 	for _, c := range []struct {
 		name     string
-		change   func(*workplace)
+		change   func(*casestest.Workplace)
 		user     string
 		failure  error
 		isMarked bool
 	}{
 		{name: "a sweep marks a case that has paid", change: hasPaid, isMarked: true},
 		{name: "a desk writes nothing", change: hasPaid, user: "sun"},
-		{name: "a debt stays", change: func(*workplace) {}},
+		{name: "a debt stays", change: func(*casestest.Workplace) {}},
 		{name: "an unreadable case stays", change: isUnreadable, failure: lost},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			w := newDebtor()
 			c.change(w)
 
-			_, err := w.service.Debts().Source().List(t.Context(), awaited.DutyFilter{User: c.user})
+			_, err := serviceOf(w).Source().List(t.Context(), awaited.DutyFilter{User: c.user})
 
 			require.ErrorIs(t, err, c.failure)
 			assert.Equal(t, c.isMarked, w.IsDebtless)
@@ -182,7 +207,7 @@ func TestWhenADebtIsDue(t *testing.T) {
 			w := newDebtor()
 			c.dropped(w.Review())
 
-			debts := w.debts(t)
+			debts := listDebts(t, w)
 
 			require.Len(t, debts, 1)
 			assert.Equal(t, c.want, debts[0].Day)
@@ -197,15 +222,21 @@ func TestWhoSettlesADebt(t *testing.T) {
 	for _, c := range []struct {
 		name       string
 		user, note string
-		change     func(*workplace)
+		change     func(*casestest.Workplace)
 		want       string
 	}{
-		{name: "the paying post does", user: "sun", note: note, change: func(*workplace) {}, want: casestest.Accepted},
+		{
+			name:   "the paying post does",
+			user:   "sun",
+			note:   note,
+			change: func(*casestest.Workplace) {},
+			want:   casestest.Accepted,
+		},
 		{
 			name: "his successor does",
 			user: "qian",
 			note: note,
-			change: func(w *workplace) {
+			change: func(w *casestest.Workplace) {
 				w.Appoint("qian", "bureau", procedure.DepartmentClerk)
 			},
 			want: casestest.Accepted,
@@ -214,21 +245,21 @@ func TestWhoSettlesADebt(t *testing.T) {
 			name:   "another post does not",
 			user:   "li",
 			note:   note,
-			change: func(*workplace) {},
+			change: func(*casestest.Workplace) {},
 			want:   "settlement.forbidden",
 		},
 		{
 			name:   "he must say how it was paid",
 			user:   "sun",
 			note:   " ",
-			change: func(*workplace) {},
+			change: func(*casestest.Workplace) {},
 			want:   "settlement.note",
 		},
 		{
 			name: "a completed case has nothing to settle",
 			user: "sun",
 			note: note,
-			change: func(w *workplace) {
+			change: func(w *casestest.Workplace) {
 				w.Case.State = procedure.Completed
 			},
 			want: "settlement.nothing_owed",
@@ -238,7 +269,7 @@ func TestWhoSettlesADebt(t *testing.T) {
 			w := newDebtor()
 			c.change(w)
 
-			_, err := w.service.Debts().Settle(w.As(t, c.user), casestest.GrantNumber, c.note)
+			_, err := serviceOf(w).Settle(w.As(t, c.user), casestest.GrantNumber, c.note)
 
 			require.Equal(t, c.want, casestest.RefusalCode(t, err))
 			require.Equal(t, c.want == casestest.Accepted, w.Settlement != nil)

@@ -1,4 +1,4 @@
-package cases
+package ticked
 
 import (
 	"cmp"
@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"gongzhi/internal/cases"
 	"gongzhi/internal/cases/payouts"
 	"gongzhi/internal/payments"
 	"gongzhi/internal/payments/money"
@@ -14,16 +15,14 @@ import (
 	"gongzhi/internal/slicex"
 )
 
-// This file chooses the payments for a list that goes to a bank or to finance (发放表).
-
 // ListPayouts returns all payments of some cases. It leaves out a due payment that is not ready to be made, or about
 // which the payer is warned.
-func (s *Service) ListPayouts(ctx context.Context, numbers []string) ([]payments.Row, []LeftOut, error) {
+func (s Service) ListPayouts(ctx context.Context, numbers []string) ([]payments.Row, []LeftOut, error) {
 	var listed []payouts.Payout
-	left, err := s.VisitTicked(ctx, numbers, func(loaded Loaded) (reasons []string, _ error) {
+	left, err := Visit(ctx, s.Cases, numbers, func(loaded cases.Loaded) (reasons []string, _ error) {
 		all, err := s.readPayoutsOfCase(ctx, loaded)
 		if err != nil || len(all) == 0 {
-			return []string{loaded.explainNoPayment()}, err
+			return []string{explainNoPayment(loaded)}, err
 		}
 
 		for _, p := range all {
@@ -43,14 +42,14 @@ func (s *Service) ListPayouts(ctx context.Context, numbers []string) ([]payments
 		return nil, nil, err
 	}
 
-	rows, err := s.withVouchers(ctx, listed)
+	rows, err := s.Cases.WithVouchers(ctx, listed)
 	return rows, left, err
 }
 
 // readPayoutsOfCase returns the rows of a case with the remarks on the whole case. A payment of zero that has been
 // recorded has no row.
-func (s *Service) readPayoutsOfCase(ctx context.Context, loaded Loaded) ([]payouts.Payout, error) {
-	events, err := s.loadMoneyEvents(ctx, loaded.Case)
+func (s Service) readPayoutsOfCase(ctx context.Context, loaded cases.Loaded) ([]payouts.Payout, error) {
+	events, err := s.Cases.LoadMoneyEvents(ctx, loaded.Case)
 	if err != nil {
 		return nil, err
 	}
@@ -58,14 +57,14 @@ func (s *Service) readPayoutsOfCase(ctx context.Context, loaded Loaded) ([]payou
 	if err != nil {
 		return nil, err
 	}
-	all, err := s.newPayoutReader(ctx, loaded, events, hidden, loaded.Reading(ctx)).ReadRows(ctx)
+	all, err := s.Cases.NewPayoutReader(ctx, loaded, events, hidden, loaded.Reading(ctx)).ReadRows(ctx)
 	if err != nil {
 		return nil, err
 	}
 
 	warned, err := s.Lists.WarnedPaymentsOf(ctx, []string{loaded.Case.Number})
 	return slicex.FilterMap(all, func(p payouts.Payout) (payouts.Payout, bool) {
-		if ended := loaded.DescribeEarlyEnd(); ended != "" && p.Stopped == "" {
+		if ended := DescribeEarlyEnd(loaded); ended != "" && p.Stopped == "" {
 			p.Notes = append(p.Notes, ended)
 		}
 		for _, payment := range warned[loaded.Case.Number] {
@@ -80,18 +79,18 @@ func (s *Service) readPayoutsOfCase(ctx context.Context, loaded Loaded) ([]payou
 	}), err
 }
 
-func (loaded Loaded) explainNoPayment() string {
+func explainNoPayment(loaded cases.Loaded) string {
 	switch {
 	case !payouts.HasPayments(loaded.Proc):
 		return "该事项没有付款环节"
 	case loaded.Case.State.Open():
 		return "尚未到付款环节"
 	}
-	return cmp.Or(loaded.DescribeEarlyEnd(), "办件已办结") + "，没有付款"
+	return cmp.Or(DescribeEarlyEnd(loaded), "办件已办结") + "，没有付款"
 }
 
 // explainUnpayable returns why a due payment must not be made from a list, or "".
-func (s *Service) explainUnpayable(ctx context.Context, loaded Loaded, p payouts.Payout) (string, error) {
+func (s Service) explainUnpayable(ctx context.Context, loaded cases.Loaded, p payouts.Payout) (string, error) {
 	if p.State != payments.Due {
 		return "", nil
 	}
@@ -108,7 +107,7 @@ func (s *Service) explainUnpayable(ctx context.Context, loaded Loaded, p payouts
 		payer = loaded.ActorForTask(t)
 	}
 	stage, _ := loaded.Proc.Stage(t.Stage)
-	payment, err := s.loadPayment(ctx, loaded, stage, t, payer, nil)
+	payment, err := s.Cases.LoadPayment(ctx, loaded, stage, t, payer, nil)
 	if err != nil {
 		return "", err
 	}
@@ -116,7 +115,7 @@ func (s *Service) explainUnpayable(ctx context.Context, loaded Loaded, p payouts
 
 	var singly string
 	if p.Unchanged == "" || loaded.Case.Correction != nil { // the task's warning of a refusal says less than the row
-		singly, err = s.explainSingly(ctx, loaded, t)
+		singly, err = s.Cases.ExplainSingly(ctx, loaded, t)
 	}
 	whyNot := findPayoutObstacle(loaded.Case, t, payment, singly)
 	switch {
@@ -124,15 +123,15 @@ func (s *Service) explainUnpayable(ctx context.Context, loaded Loaded, p payouts
 	case !p.HasSum():
 		whyNot = "没有应发金额，或金额尚未填写"
 	case p.Account == payouts.EmptyCell:
-		whyNot = "未填写收款账号。请" + loaded.explainAccountEntry(t) + "；以现金等方式发放的，请单独办理"
+		whyNot = "未填写收款账号。请" + explainAccountEntry(loaded, t) + "；以现金等方式发放的，请单独办理"
 	case p.Unchanged != "":
-		whyNot = p.Unchanged + "。请" + loaded.explainAccountEntry(t) + "正确的收款信息；核实无误的，请单独付款后在办件页登记"
+		whyNot = p.Unchanged + "。请" + explainAccountEntry(loaded, t) + "正确的收款信息；核实无误的，请单独付款后在办件页登记"
 	}
 	return whyNot, err
 }
 
 // explainAccountEntry says in Chinese where the account of a paying task is entered.
-func (loaded Loaded) explainAccountEntry(t record.Task) string {
+func explainAccountEntry(loaded cases.Loaded, t record.Task) string {
 	paying, _ := loaded.Proc.Stage(t.Stage)
 	accounts := loaded.Ledger().RecipientFields(paying).Accounts
 	sources := slices.Clone(accounts)

@@ -1,4 +1,4 @@
-package cases
+package duties
 
 import (
 	"context"
@@ -16,6 +16,20 @@ import (
 )
 
 // These tests follow promise 19: no work is forgotten, and somebody who can act is told.
+
+func newService() Service {
+	w := casestest.NewWorkplace()
+	store := casestest.Store{W: w}
+	return Service{Access: w.Access, Planner: store, People: staffing{Store: store}, Clock: w.Clock()}
+}
+
+// staffing is the staff of a workplace. A method that no test has needed yet panics.
+type staffing struct {
+	casestest.Store
+	missingMethods
+}
+
+type missingMethods struct{ procedure.Staffing }
 
 func sourceOf(failure error, duties ...awaited.Duty) awaited.DutySource {
 	return awaited.DutySource{
@@ -36,14 +50,14 @@ func TestADutyGoesToTheFirstPostThatCanDoIt(t *testing.T) {
 		{"the duty is vacant if nobody may do it", []string{"li", "zhao"}, procedure.StreetOffice, true},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			w := newWorkplace()
+			service := newService()
 			duty := awaited.Duty{
 				Holders: []procedure.Holder{casestest.StreetOffice(), casestest.StreetHead()},
 				Except:  c.except,
 			}
-			w.service.DutySources = []awaited.DutySource{sourceOf(nil, duty)}
+			service.Sources = []awaited.DutySource{sourceOf(nil, duty)}
 
-			duties, err := w.service.Duties().All(t.Context())
+			duties, err := service.All(t.Context())
 
 			require.NoError(t, err)
 			require.Len(t, duties, 1)
@@ -55,9 +69,9 @@ func TestADutyGoesToTheFirstPostThatCanDoIt(t *testing.T) {
 
 func TestAFailingSourceHidesNoOtherDuty(t *testing.T) {
 	t.Parallel()
-	w := newWorkplace()
+	service := newService()
 	failure := errors.New("the ledger cannot be read")
-	w.service.DutySources = []awaited.DutySource{
+	service.Sources = []awaited.DutySource{
 		sourceOf(failure),
 		sourceOf(
 			nil,
@@ -67,14 +81,14 @@ func TestAFailingSourceHidesNoOtherDuty(t *testing.T) {
 		sourceOf(nil, awaited.Duty{Key: "sooner", Day: casestest.InOctober(16)}),
 	}
 
-	duties, err := w.service.Duties().All(t.Context())
+	duties, err := service.All(t.Context())
 
 	assert.ErrorIs(t, err, failure)
 	assert.Equal(t, []string{"sooner", "later"}, slicex.Map(duties, func(d awaited.Duty) string { return d.Key }))
 }
 
-// unplannable are lists that cannot give the duty "bad" a day.
-type unplannable struct{ Lists }
+// unplannable is a planner that cannot give the duty "bad" a day.
+type unplannable struct{}
 
 func (unplannable) PlanDuties(context.Context, []awaited.Duty, string) error {
 	return &each.Error{Items: []each.Failure{{Name: "bad", Cause: errors.New("no rules")}}}
@@ -82,13 +96,13 @@ func (unplannable) PlanDuties(context.Context, []awaited.Duty, string) error {
 
 func TestADutyThatCannotBePlannedHidesNoOther(t *testing.T) {
 	t.Parallel()
-	w := newWorkplace()
-	w.service.Lists = unplannable{w.service.Lists}
-	w.service.DutySources = []awaited.DutySource{
+	service := newService()
+	service.Planner = unplannable{}
+	service.Sources = []awaited.DutySource{
 		sourceOf(nil, awaited.Duty{Key: "bad"}, awaited.Duty{Key: "good", Day: casestest.InOctober(16)}),
 	}
 
-	duties, err := w.service.Duties().All(t.Context())
+	duties, err := service.All(t.Context())
 
 	assert.ErrorContains(t, err, "bad：no rules")
 	assert.Equal(t, []string{"good"}, slicex.Map(duties, func(d awaited.Duty) string { return d.Key }))

@@ -109,10 +109,8 @@ func (r *Reader) workedOnBy(s record.Scope, unit string) db.Condition {
 		inOverseenSubtree(s, "cases.unit", unit),
 		db.Where(
 			"EXISTS (SELECT 1 FROM spells w WHERE w.case_number = cases.number AND w.what = 'task' AND w.closed <> ? AND "+
-				worked.SQL()+" AND NOT EXISTS (SELECT 1 FROM tasks m WHERE m.id = w.id AND "+r.db.AsJSON(
-				"m.body",
-			)+
-				" ->> 'misrouted' IS NOT NULL))",
+				worked.SQL()+" AND NOT EXISTS (SELECT 1 FROM tasks m WHERE m.id = w.id AND "+
+				r.db.AsJSON("m.body")+" ->> 'misrouted' IS NOT NULL))",
 			append([]any{db.Never}, worked.Args()...)...,
 		),
 	})

@@ -72,16 +72,8 @@ type heldCase struct {
 // readHeldCases returns the work for which the scope's units in f.Area answer, in the open cases that it sees.
 func (r *Reader) readHeldCases(tx *gorm.DB, s record.Scope, f record.OverviewFilter) ([]heldCase, error) {
 	work, streets := r.heldWork(f.Now, record.FocusLate, record.FocusSoon, record.FocusStuck), unitsOfStreets()
-	own, visible := isOwnWork(
-		s,
-		"work.unit",
-		"work.case_number",
-		f.Area,
-	), visibility.To(
-		s,
-		projection.CasesTable,
-		"number",
-	)
+	own := isOwnWork(s, "work.unit", "work.case_number", f.Area)
+	visible := visibility.To(s, projection.CasesTable, "number")
 	grouped := db.Where(`SELECT work.case_number, work.cause, coalesce(streets.street, '') AS street,
 			min(work.due) AS due, count(*) AS items
 		FROM (`+work.SQL()+`) AS work LEFT JOIN `+streets.SQL()+` AS streets ON streets.unit = work.unit

@@ -17,9 +17,8 @@ const never = "9223372036854775807"
 // suspensionEvents is the FROM clause of the events that begin and end suspensions. Its condition must be that of the
 // index events_of_suspensions.
 func (r *Reader) suspensionEvents() string {
-	return " FROM events" + r.db.IndexedBy(
-		"events_of_suspensions",
-	) + " WHERE type IN ('case.suspended', 'case.continued')"
+	return " FROM events" + r.db.IndexedBy("events_of_suspensions") +
+		" WHERE type IN ('case.suspended', 'case.continued')"
 }
 
 // suspensions is the FROM clause of all suspensions, aliased s, with the columns case_number, since and until. One

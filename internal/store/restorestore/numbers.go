@@ -227,15 +227,9 @@ func (s *Store) SkipCaseNumber(ctx context.Context, number string) error {
 	if !ok {
 		return nil
 	}
-	if err := s.core.SetCounter(
-		ctx,
-		series.district,
-		series.prefix,
-		series.year,
-		serial,
-	); procedure.AsError(
-		err,
-	) == nil {
+
+	err := s.core.SetCounter(ctx, series.district, series.prefix, series.year, serial)
+	if procedure.AsError(err) == nil {
 		return err
 	}
 	return nil // the counter is further

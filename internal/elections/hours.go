@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/procedure/plaintext"
 )
 
 // Polling hours are entered as free Chinese text. This file reads the closing time from it.
@@ -76,12 +77,8 @@ func toASCII(r rune) rune {
 		return '-'
 	case r == '∶':
 		return ':'
-	case r == '　':
-		return ' '
-	case r >= '！' && r <= '～':
-		return r - '！' + '!'
 	}
-	return r
+	return plaintext.HalfWidth(r)
 }
 
 // parseNumeral reads an hour or minutes, in digits or in Chinese (半 is 30, 一刻 is 15). It returns 0 for

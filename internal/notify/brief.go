@@ -3,6 +3,8 @@ package notify
 import (
 	"cmp"
 	"strings"
+
+	"gongzhi/internal/procedure/plaintext"
 )
 
 // BriefTemplate is one of the fixed texts of an SMS, with its variables written as SMS providers register them.
@@ -35,12 +37,15 @@ func (p Parcel) Brief() Brief {
 		return reminder.Brief()
 	}
 
-	number := truncate(p.mark+cmp.Or(p.Case, "无"), maxVariable)
+	number := plaintext.Truncate(p.mark+cmp.Or(p.Case, "无"), maxVariable)
 	switch p.Kind {
 	case Received:
 		return Brief{ReceivedBrief, map[string]string{"number": number}}
 	case Progress:
-		return Brief{ResultBrief, map[string]string{"number": number, "result": truncate(p.Result, maxVariable)}}
+		return Brief{
+			ResultBrief,
+			map[string]string{"number": number, "result": plaintext.Truncate(p.Result, maxVariable)},
+		}
 	}
 	return Brief{ReminderBrief, map[string]string{"number": number, "kind": cmp.Or(p.Kind.Title(), "测试消息")}}
 }

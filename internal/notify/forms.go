@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"html"
 	"strings"
+
+	"gongzhi/internal/procedure/plaintext"
 )
 
 // This file renders a Letter, the plain text of a notification, for mail and for the chat robots of WeCom (企业微信),
@@ -78,7 +80,7 @@ const maxMarkdown = 1000
 // unless it is empty.
 func (l Letter) Markdown(link string) string {
 	text := "**" + markupEscaper.Replace(l.Subject) + "**\n\n" +
-		strings.ReplaceAll(markupEscaper.Replace(truncate(l.Text, maxMarkdown)), "\n", "\n\n")
+		strings.ReplaceAll(markupEscaper.Replace(plaintext.Truncate(l.Text, maxMarkdown)), "\n", "\n\n")
 	if link != "" {
 		text += "\n\n[" + linkText(link) + "](" + link + ")"
 	}
@@ -97,5 +99,5 @@ func (l Letter) Chat(link string) string {
 
 // Short returns the letter's text for an SMS: on one line, without the subject, and cut to 300 characters.
 func (l Letter) Short() string {
-	return truncate(strings.ReplaceAll(cmp.Or(l.SMSText, l.Text), "\n", " "), 300)
+	return plaintext.Truncate(strings.ReplaceAll(cmp.Or(l.SMSText, l.Text), "\n", " "), 300)
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/plaintext"
 	"gongzhi/internal/record"
 )
 
@@ -100,7 +101,7 @@ func (s CaseState) describeRefusal() string {
 }
 
 func quoteReason(opinion string) string {
-	return procedure.FullStop("理由：" + truncate(strings.TrimSpace(opinion), maxReason))
+	return procedure.FullStop("理由：" + plaintext.Truncate(strings.TrimSpace(opinion), maxReason))
 }
 
 // withRefusal appends the reason of a refusal to d's text. Opinions do not leave the platform, so only the applicant's

@@ -13,6 +13,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/procedure"
+	"gongzhi/internal/procedure/plaintext"
 	"gongzhi/internal/slicex"
 )
 
@@ -424,11 +425,11 @@ func (w Words) Render(f Fields) (Letter, error) {
 	}
 
 	l := Letter{
-		Subject: truncate(oneLine(subject.String()), maxSubject),
-		Text:    truncate(strings.TrimSpace(text.String()), maxText),
+		Subject: plaintext.Truncate(oneLine(subject.String()), maxSubject),
+		Text:    plaintext.Truncate(strings.TrimSpace(text.String()), maxText),
 	}
 	if sms.String() != text.String() {
-		l.SMSText = truncate(strings.TrimSpace(sms.String()), maxText)
+		l.SMSText = plaintext.Truncate(strings.TrimSpace(sms.String()), maxText)
 	}
 
 	return l, nil
@@ -439,14 +440,6 @@ func oneLine(s string) string {
 	return strings.Join(strings.FieldsFunc(s, func(r rune) bool {
 		return unicode.IsControl(r) || r == 0x2028 || r == 0x2029
 	}), " ")
-}
-
-// truncate shortens s to at most most characters, the last of which is then an ellipsis.
-func truncate(s string, most int) string {
-	if r := []rune(s); len(r) > most {
-		return string(r[:most-1]) + "…"
-	}
-	return s
 }
 
 // FieldsOf returns the template data of a message to a recipient.

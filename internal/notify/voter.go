@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/procedure/plaintext"
 )
 
 // VoterReminder is what a message of the kind RemindVoter holds. It has no voting code, link or phone number of a
@@ -20,7 +21,7 @@ type VoterReminder struct {
 
 // Brief returns the reminder's fixed text with its variables.
 func (r VoterReminder) Brief() Brief {
-	fit := func(text string) string { return truncate(cleanForSMS(oneLine(text)), maxVariable) }
+	fit := func(text string) string { return plaintext.Truncate(cleanForSMS(oneLine(text)), maxVariable) }
 	return Brief{VoteBrief, map[string]string{
 		"organiser": fit(r.Organiser),
 		"title":     fit(r.Title),

@@ -169,6 +169,13 @@ func isOfCorrection(payload any) bool {
 	return false
 }
 
+// PayloadOf returns what can be read of an event's payload, which may be zero or incomplete. It is for stored events,
+// because the store refuses one that cannot be read.
+func PayloadOf[P any](e Event) P {
+	payload, _ := decodeAs[P](e)
+	return payload
+}
+
 func decodeAs[P any](e Event) (payload P, err error) {
 	err = json.Unmarshal(e.Data, &payload)
 	return payload, err

@@ -4,19 +4,13 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+
+	"gongzhi/internal/procedure/plaintext"
 )
 
 // NormalizeForSearch normalizes a text for search: lower case, and full-width characters converted to half width.
 func NormalizeForSearch(text string) string {
-	return strings.Map(func(r rune) rune {
-		switch {
-		case r >= '！' && r <= '～':
-			r -= '！' - '!'
-		case r == '　':
-			return ' '
-		}
-		return unicode.ToLower(r)
-	}, text)
+	return strings.Map(func(r rune) rune { return unicode.ToLower(plaintext.HalfWidth(r)) }, text)
 }
 
 // SearchWords returns a search text's distinct words, sorted. It splits at spaces and, if any word remains, at list

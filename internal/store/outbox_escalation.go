@@ -14,7 +14,7 @@ func (o *outbox) addEscalation(m notify.Message, e procedure.Event, task func(id
 		return err
 	}
 
-	for _, m.To = range projection.PayloadOf[procedure.Reminded](e).Told(e) {
+	for _, m.To = range procedure.PayloadOf[procedure.Reminded](e).Told(e) {
 		o.add(m)
 	}
 	return nil

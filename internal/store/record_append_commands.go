@@ -9,7 +9,6 @@ import (
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
-	"gongzhi/internal/store/projection"
 )
 
 // A command is a user's stored request to a case. This file links newly appended events to the commands that caused
@@ -107,7 +106,8 @@ func findCommandEffects(parts []newEvents) map[string]*commandEffect {
 // precedesLifting reports whether e is a new deadline after a suspension. The operator's reason belongs to the end of
 // the suspension, which is recorded after it.
 func precedesLifting(e procedure.Event) bool {
-	return e.Type == procedure.ClockRedated && projection.PayloadOf[procedure.Clocked](e).Ground == procedure.GroundSuspension
+	return e.Type == procedure.ClockRedated &&
+		procedure.PayloadOf[procedure.Clocked](e).Ground == procedure.GroundSuspension
 }
 
 // settledValues returns the VALUES of settleCommands: each command's id, its last event, and its first event or 0. The

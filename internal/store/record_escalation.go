@@ -11,7 +11,6 @@ import (
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/record"
 	"gongzhi/internal/store/db"
-	"gongzhi/internal/store/projection"
 )
 
 // completeEscalation sets the Fields of the clock's report of a delay to its procedure.Escalation. The workflow does
@@ -75,11 +74,11 @@ func findLateHolder(tx *gorm.DB, p procedure.Reminded, before []procedure.Event)
 	for _, e := range slices.Backward(before) {
 		switch e.Type {
 		case procedure.TaskOpened:
-			if opened := projection.PayloadOf[procedure.Opened](e); opened.Task == p.Task {
+			if opened := procedure.PayloadOf[procedure.Opened](e); opened.Task == p.Task {
 				return opened.Holder, nil
 			}
 		case procedure.TaskMoved:
-			if moved := projection.PayloadOf[procedure.Moved](e); moved.Task == p.Task {
+			if moved := procedure.PayloadOf[procedure.Moved](e); moved.Task == p.Task {
 				return moved.Holder, nil
 			}
 		}

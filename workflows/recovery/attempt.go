@@ -69,7 +69,7 @@ func (a *attempt) Emitted(e procedure.Event) {
 	default:
 		a.matched, a.silentMoves = a.matched+1, 0
 		if e.Type == procedure.TaskOpened {
-			o := payload[procedure.Opened](e)
+			o := procedure.PayloadOf[procedure.Opened](e)
 			a.lanes[o.Task] = o.Lane
 		}
 	}
@@ -233,10 +233,10 @@ func (a *attempt) timerOptions(b caserun.Blocked, next procedure.Event) (named, 
 	names := func(*caserun.Timer) bool { return false }
 	switch {
 	case next.Type == procedure.TaskReminded && next.Command == "":
-		lane := a.lanes[payload[procedure.Reminded](next).Task]
+		lane := a.lanes[procedure.PayloadOf[procedure.Reminded](next).Task]
 		names = func(t *caserun.Timer) bool { return t.Lane == lane }
 	case next.Type == procedure.WaitClosed:
-		if until := payload[procedure.Waiting](next).Until; until != nil && !until.After(next.At) {
+		if until := procedure.PayloadOf[procedure.Waiting](next).Until; until != nil && !until.After(next.At) {
 			names = func(t *caserun.Timer) bool { return t.Until.Equal(*until) }
 		}
 	}

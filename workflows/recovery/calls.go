@@ -22,7 +22,7 @@ func callSystemOptions(calls []*caserun.Call, next procedure.Event) []option {
 		return nil
 	}
 
-	ended := payload[procedure.Called](next)
+	ended := procedure.PayloadOf[procedure.Called](next)
 	for _, c := range slices.Backward(calls) {
 		if activityName(c) == callSystemActivity && c.Args[0].(procedure.SystemCall).Line == ended.Line {
 			failure, _ := json.Marshal(ended.Failure) // a string can be encoded

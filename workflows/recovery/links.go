@@ -18,9 +18,9 @@ func linkedCases(events []procedure.Event) (list []procedure.Child) {
 	for _, e := range events {
 		switch e.Type {
 		case procedure.ChildOpened:
-			list = append(list, payload[procedure.Child](e))
+			list = append(list, procedure.PayloadOf[procedure.Child](e))
 		case procedure.ChildEnded:
-			ended := payload[procedure.Child](e)
+			ended := procedure.PayloadOf[procedure.Child](e)
 			if i := slices.IndexFunc(list, func(c procedure.Child) bool { return c.Case == ended.Case }); i >= 0 {
 				list[i] = ended
 			}
@@ -42,7 +42,7 @@ func hasOpenCaseFiledAbout(events []procedure.Event) bool {
 func possibleSenders(filing procedure.Filing, events []procedure.Event, running, ended bool) (numbers []string) {
 	for _, e := range events {
 		if e.Type == procedure.CaseJoined {
-			j := payload[procedure.Joined](e)
+			j := procedure.PayloadOf[procedure.Joined](e)
 			numbers = slices.DeleteFunc(numbers, func(n string) bool { return n == j.Into+j.Case })
 			if !j.Undone {
 				numbers = append(numbers, j.Into+j.Case)
@@ -73,14 +73,14 @@ func impliedSignals(filing procedure.Filing, events []procedure.Event) (sent []S
 		}
 		switch e.Type {
 		case procedure.ChildEnded:
-			ended := payload[procedure.Child](e)
+			ended := procedure.PayloadOf[procedure.Child](e)
 			for _, next := range opened {
 				if next.After == ended.Key && ended.Outcome != nil {
 					tell(next.Case, ended.Case, *ended.Outcome)
 				}
 			}
 		case procedure.CaseClosed:
-			o := payload[procedure.Closed](e).Outcome
+			o := procedure.PayloadOf[procedure.Closed](e).Outcome
 			if filing.Parent != nil {
 				tell(filing.Parent.Case, filing.Case, o)
 			}

@@ -1,7 +1,6 @@
 package recovery
 
 import (
-	"encoding/json"
 	"slices"
 
 	"gongzhi/internal/procedure"
@@ -16,7 +15,8 @@ func eventsMatch(recorded, emitted procedure.Event) bool {
 		return false
 	}
 	recorded, emitted = recorded.WithoutAdditions(), emitted.WithoutAdditions()
-	return recorded.Type == procedure.CaseStarted || payloadsMatch(payload[any](recorded), payload[any](emitted))
+	return recorded.Type == procedure.CaseStarted ||
+		payloadsMatch(procedure.PayloadOf[any](recorded), procedure.PayloadOf[any](emitted))
 }
 
 // ignoredMembers are the members of payloads that hold words, exact times, or what can change without an event.
@@ -48,10 +48,4 @@ func payloadsMatch(recorded, emitted any) bool {
 		return slices.EqualFunc(recorded, emitted, payloadsMatch)
 	}
 	return recorded == emitted
-}
-
-// payload decodes the JSON payload of an event. It ignores a decoding error, so the result may be zero or incomplete.
-func payload[P any](e procedure.Event) (p P) {
-	_ = json.Unmarshal(e.Data, &p)
-	return p
 }

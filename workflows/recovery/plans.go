@@ -45,13 +45,13 @@ func (a *attempt) nextOpening() *opening {
 		if len(rest) == 0 || rest[0].Type != procedure.StageEntered {
 			return nil, nil
 		}
-		o := &opening{Entered: payload[procedure.Entered](rest[0])}
+		o := &opening{Entered: procedure.PayloadOf[procedure.Entered](rest[0])}
 		for _, e := range rest[1:] {
 			switch {
 			case e.Type == procedure.ClockStarted && o.tasks == nil:
-				o.clock = payload[procedure.Clocked](e).Clock
+				o.clock = procedure.PayloadOf[procedure.Clocked](e).Clock
 			case e.Type == procedure.TaskOpened && e.Command == "":
-				o.tasks = append(o.tasks, payload[procedure.Opened](e))
+				o.tasks = append(o.tasks, procedure.PayloadOf[procedure.Opened](e))
 			case e.Type != procedure.TaskUnmanned:
 				return o, nil
 			}
@@ -101,7 +101,7 @@ func (a *attempt) nextDeadline(r activities.PlanRequest) *calendar.Deadline {
 	if r.Reckon == nil || len(rest) == 0 || !carriesDeadline(rest[0]) {
 		return nil
 	}
-	d := payload[procedure.Clocked](rest[0]).Deadline
+	d := procedure.PayloadOf[procedure.Clocked](rest[0]).Deadline
 	if on := r.Reckon.On; (on.IsZero() && d.Rule == r.Reckon.Rule) || (!on.IsZero() && d.Day == on) {
 		return &d
 	}
@@ -188,7 +188,7 @@ func (a *attempt) recordedAddressees(r activities.PlanRequest) (holders []proced
 		if e.Type != procedure.CaseCopied || e.Command != "" {
 			break
 		}
-		to := payload[procedure.Copied](e).To
+		to := procedure.PayloadOf[procedure.Copied](e).To
 		isUnitTold := slices.ContainsFunc(holders, func(h procedure.Holder) bool { return h.Unit == to.Unit })
 		mayStandIn := r.Seat.OrHead && !isUnitTold && (holders == nil || r.Seat.Where != procedure.AtDistrict)
 		standsIn := mayStandIn && slices.Contains(r.Seat.Role.Heads(), to.Role)
@@ -292,7 +292,7 @@ func tasksInTurn(first procedure.Opened, rest []procedure.Event) (tasks []proced
 		if e.Type != procedure.TaskOpened || e.Command != "" {
 			continue
 		}
-		t := payload[procedure.Opened](e)
+		t := procedure.PayloadOf[procedure.Opened](e)
 		if t.Stage == first.Stage && t.Round == first.Round && t.Lane == first.Lane && t.Added == "" {
 			tasks = append(tasks, t)
 		}
@@ -318,12 +318,12 @@ func (a *attempt) wasTakenBack(stage string) bool {
 	for _, e := range slices.Backward(a.events[:a.matched]) {
 		switch e.Type {
 		case procedure.TaskClosed:
-			if d := payload[procedure.Dropped](e); d.Reason() == procedure.DropTakenBack {
+			if d := procedure.PayloadOf[procedure.Dropped](e); d.Reason() == procedure.DropTakenBack {
 				undone[d.Task] = true
 			}
 		case procedure.TaskOpened:
 			if len(undone) > 0 {
-				if t := payload[procedure.Opened](e); undone[t.Task] && t.Stage == stage {
+				if t := procedure.PayloadOf[procedure.Opened](e); undone[t.Task] && t.Stage == stage {
 					return true
 				}
 			}
@@ -357,7 +357,7 @@ func (a *attempt) recordedSuperior(tasks []procedure.Opened, manual bool) *proce
 		to := map[string]*procedure.Holder{}
 		for _, e := range slices.Backward(a.events) {
 			if e.Type == procedure.TaskReminded && (e.Command != "") == manual {
-				p := payload[procedure.Reminded](e)
+				p := procedure.PayloadOf[procedure.Reminded](e)
 				to[p.Task] = cmp.Or(p.To, to[p.Task])
 			}
 		}
@@ -413,9 +413,9 @@ func (a *attempt) alarmsOnRecord(computed []procedure.Alarm) (alarms []procedure
 	for _, e := range rest {
 		switch {
 		case task == "" && (e.Type == procedure.TaskOpened || e.Type == procedure.TaskRedated):
-			task = payload[procedure.Tasked](e).Task
+			task = procedure.PayloadOf[procedure.Tasked](e).Task
 		case e.Type == procedure.TaskReminded && e.Command == "":
-			if p := payload[procedure.Reminded](e); p.Task == task && !has(p.Rung) {
+			if p := procedure.PayloadOf[procedure.Reminded](e); p.Task == task && !has(p.Rung) {
 				alarms = append(alarms, procedure.Alarm{At: e.At, Rung: p.Rung})
 			}
 		}

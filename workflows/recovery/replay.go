@@ -94,7 +94,7 @@ func (r *replayer) visit(ctx context.Context, number string, wanted bool) (*repl
 		out.closed = end.Type == procedure.CaseClosed
 		clocked := slicex.Filter(s.events, carriesDeadline)
 		out.provisional = slicex.FilterMap(clocked, func(e procedure.Event) (string, bool) {
-			deadline := payload[procedure.Clocked](e).Deadline
+			deadline := procedure.PayloadOf[procedure.Clocked](e).Deadline
 			return deadline.CalendarVersion, deadline.Provisional
 		})
 	}
@@ -209,7 +209,7 @@ func (r *replayer) loadCase(s *search, number string) (err error) {
 		return errUnrecoverable("未找到本办件的立案记录")
 	}
 
-	filing := payload[procedure.Started](s.events[0]).Filing
+	filing := procedure.PayloadOf[procedure.Started](s.events[0]).Filing
 	s.filing = filing
 	for i, e := range s.events {
 		if e.Seq != int64(i+1) || (i > 0 && e.Prev != s.events[i-1].Hash) {

@@ -83,7 +83,7 @@ func recordedChild(c record.PastCall) []any {
 		if e.Type != procedure.ChildOpened && e.Type != procedure.ChildRefused {
 			continue
 		}
-		if child := payload[procedure.Child](e); child.Key == c.Args[0].(procedure.Opening).Key {
+		if child := procedure.PayloadOf[procedure.Child](e); child.Key == c.Args[0].(procedure.Opening).Key {
 			return []any{child}
 		}
 	}
@@ -125,12 +125,12 @@ func recordedListItems(c record.PastCall) []any {
 func (a *attempt) possibleCalendars() (list []*calendar.Calendar) {
 	var deadlines []calendar.Deadline
 	if next := slices.IndexFunc(a.events[a.matched:], carriesDeadline); next >= 0 {
-		deadlines = append(deadlines, payload[procedure.Clocked](a.events[a.matched+next]).Deadline)
+		deadlines = append(deadlines, procedure.PayloadOf[procedure.Clocked](a.events[a.matched+next]).Deadline)
 	}
 
 	for _, e := range slices.Backward(a.events[:a.matched]) {
 		if carriesDeadline(e) {
-			deadlines = append(deadlines, payload[procedure.Clocked](e).Deadline)
+			deadlines = append(deadlines, procedure.PayloadOf[procedure.Clocked](e).Deadline)
 			break
 		}
 	}

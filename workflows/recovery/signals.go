@@ -52,17 +52,17 @@ func (a *attempt) recordSentSignals(b caserun.Blocked) {
 func signalCausing(e procedure.Event) (name string, payloads []any) {
 	switch e.Type {
 	case procedure.ChildOpened:
-		if child := payload[procedure.Child](e); isFiledAboutParent(child) {
+		if child := procedure.PayloadOf[procedure.Child](e); isFiledAboutParent(child) {
 			return procedure.FamilySignal, []any{
 				procedure.FamilyNews{Case: child.Case, Joins: &procedure.Joining{Child: child, By: e.Actor}},
 			}
 		}
 	case procedure.ChildEnded:
-		if child := payload[procedure.Child](e); child.Outcome != nil {
+		if child := procedure.PayloadOf[procedure.Child](e); child.Outcome != nil {
 			return procedure.FamilySignal, []any{procedure.FamilyNews{Case: child.Case, Outcome: *child.Outcome}}
 		}
 	case procedure.CaseJoined:
-		switch j := payload[procedure.Joined](e); {
+		switch j := procedure.PayloadOf[procedure.Joined](e); {
 		case j.Case != "" && j.Undone:
 			return procedure.JoinSignal, []any{procedure.JoinNews{Case: j.Case, Event: procedure.JoinRemoved}}
 		case j.Case != "":
@@ -71,21 +71,21 @@ func signalCausing(e procedure.Event) (name string, payloads []any) {
 			return procedure.JoinSignal, []any{procedure.JoinNews{Case: j.Into, Event: procedure.JoinReleased}}
 		}
 	case procedure.WaitClosed:
-		if w := payload[procedure.Waiting](e); w.What == "roll" && w.Until != nil && e.At.Before(*w.Until) {
+		if w := procedure.PayloadOf[procedure.Waiting](e); w.What == "roll" && w.Until != nil && e.At.Before(*w.Until) {
 			return procedure.RollSignal, []any{nil}
 		}
 	case procedure.TaskOpened:
-		if o := payload[procedure.Opened](e); o.Stage == voting.SecondEntryStage && e.Command == "" {
+		if o := procedure.PayloadOf[procedure.Opened](e); o.Stage == voting.SecondEntryStage && e.Command == "" {
 			return procedure.SheetSignal, []any{o.Holder}
 		}
 	case procedure.StageLeft:
-		left := payload[procedure.Left](e)
+		left := procedure.PayloadOf[procedure.Left](e)
 		if left.Stage == voting.SecondEntryStage && left.Answer == procedure.NoAnswer {
 			return procedure.SheetSignal, []any{procedure.Holder{}}
 		}
 	case procedure.ClockRedated:
 		if e.Actor == procedure.SystemSchedule {
-			version := payload[procedure.Clocked](e).Deadline.CalendarVersion
+			version := procedure.PayloadOf[procedure.Clocked](e).Deadline.CalendarVersion
 			return procedure.CalendarSignal, []any{procedure.CalendarNews{Version: version}, procedure.CalendarNews{}}
 		}
 	}
@@ -155,7 +155,7 @@ func (a *attempt) isLinkedLater(number string) bool {
 		at := map[string]int{}
 		for i, e := range a.events {
 			if e.Type == procedure.ChildOpened {
-				at[payload[procedure.Child](e).Case] = i + 1
+				at[procedure.PayloadOf[procedure.Child](e).Case] = i + 1
 			}
 		}
 		return at, nil

@@ -96,7 +96,7 @@ func (period Period) findAdjustment(events []procedure.Event) int {
 		if e.Type != procedure.TaskAnswered {
 			continue
 		}
-		answer := Approval{Event: e, Answered: payloadOf[procedure.Answered](e)}
+		answer := Approval{Event: e, Answered: procedure.PayloadOf[procedure.Answered](e)}
 		stage, _ := period.proc.Stage(answer.Stage)
 		option, _ := stage.Option(answer.Answer)
 

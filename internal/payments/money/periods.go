@@ -23,7 +23,7 @@ func FindFirstDay(p procedure.Procedure, events []procedure.Event, stage string)
 		round, isTask := roundOpenedBy(e, stage)
 		var wait procedure.Waiting
 		if e.Type == procedure.WaitOpened {
-			wait = payloadOf[procedure.Waiting](e)
+			wait = procedure.PayloadOf[procedure.Waiting](e)
 		}
 		if !isTask && wait.What != periods.Wait {
 			continue
@@ -45,7 +45,7 @@ func roundOpenedBy(e procedure.Event, stage string) (round int, isOfStage bool) 
 	if e.Type != procedure.TaskOpened {
 		return 0, false
 	}
-	opened := payloadOf[struct {
+	opened := procedure.PayloadOf[struct {
 		Stage string
 		Round int
 	}](e)
@@ -87,7 +87,7 @@ func FindPeriod(
 }
 
 func beginsPeriodAmounts(e procedure.Event) bool {
-	return e.Type == procedure.CaseMigrated && payloadOf[procedure.Migrated](e).BeginsPeriodAmounts
+	return e.Type == procedure.CaseMigrated && procedure.PayloadOf[procedure.Migrated](e).BeginsPeriodAmounts
 }
 
 // hasFallenDueBy reports whether the period was due when an answer was given. Its end is the first moment of its due

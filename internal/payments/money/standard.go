@@ -33,13 +33,13 @@ func ListPaid(p procedure.Procedure, events []procedure.Event, since calendar.Da
 	opened := map[string]procedure.Event{}
 	for i, e := range events {
 		if e.Type == procedure.TaskOpened {
-			opened[payloadOf[procedure.Tasked](e).Task] = e
+			opened[procedure.PayloadOf[procedure.Tasked](e).Task] = e
 		}
 		if e.Type != procedure.TaskAnswered {
 			continue
 		}
 
-		answer := Approval{Event: e, Answered: payloadOf[procedure.Answered](e)}
+		answer := Approval{Event: e, Answered: procedure.PayloadOf[procedure.Answered](e)}
 		stage, _ := p.Stage(answer.Stage)
 		paid := Paid{Event: e, Day: calendar.DateOf(answer.moment().At), decided: i + 1}
 		if option, _ := stage.Option(answer.Answer); !option.IsPayment() || paid.Day.Before(since) {
@@ -64,7 +64,7 @@ func ListPaid(p procedure.Procedure, events []procedure.Event, since calendar.Da
 // DescribeArrear describes an arrear with the period of its payment, and with the day and the state that this has now.
 func (t *Trail) DescribeArrear(a procedure.Arrear) string {
 	answer, _ := slicex.Find(t.events, func(e procedure.Event) bool { return e.Seq == a.Payment })
-	task := payloadOf[procedure.Tasked](answer).Task
+	task := procedure.PayloadOf[procedure.Tasked](answer).Task
 	paid, isRecorded := t.transfers[task]
 	if !isRecorded {
 		return a.Describe()
@@ -86,9 +86,9 @@ func (t *Trail) DescribeArrear(a procedure.Arrear) string {
 	}
 
 	opening, _ := slicex.Find(t.events, func(e procedure.Event) bool {
-		return e.Type == procedure.TaskOpened && payloadOf[procedure.Tasked](e).Task == task
+		return e.Type == procedure.TaskOpened && procedure.PayloadOf[procedure.Tasked](e).Task == task
 	})
-	return strings.TrimPrefix(payloadOf[procedure.Opened](opening).Subject+"，"+text, "，")
+	return strings.TrimPrefix(procedure.PayloadOf[procedure.Opened](opening).Subject+"，"+text, "，")
 }
 
 // Arrear returns the difference that a change makes to the payment. Another system has no desk, so the post approver

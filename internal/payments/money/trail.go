@@ -151,11 +151,6 @@ func readFocused(p procedure.Procedure, events []procedure.Event, on focus, only
 	return t
 }
 
-func payloadOf[P any](e procedure.Event) (payload P) {
-	_ = json.Unmarshal(e.Data, &payload) // the store has refused an event that cannot be read
-	return payload
-}
-
 func (t *Trail) follow(e procedure.Event) {
 	switch e.Type {
 	case procedure.CaseStarted:
@@ -164,14 +159,14 @@ func (t *Trail) follow(e procedure.Event) {
 			t.replaceAuthor(Author{By: e.Actor, Field: field, At: e.At})
 		}
 	case procedure.TaskOpened:
-		opened := payloadOf[procedure.Opened](e)
+		opened := procedure.PayloadOf[procedure.Opened](e)
 		t.advice[opened.Task] = opened.Added != ""
 		t.sets[opened.Task] = opened.Set
 		t.dueSince[opened.Task] = e.At
 	case procedure.TaskAnswered:
-		t.followAnswer(Approval{Event: e, Answered: payloadOf[procedure.Answered](e)})
+		t.followAnswer(Approval{Event: e, Answered: procedure.PayloadOf[procedure.Answered](e)})
 	case procedure.TaskReopened:
-		task := payloadOf[procedure.Tasked](e).Task
+		task := procedure.PayloadOf[procedure.Tasked](e).Task
 		t.Approvals = slices.DeleteFunc(t.Approvals, func(a Approval) bool { return a.Task == task })
 		t.instalments = slices.DeleteFunc(t.instalments, func(i instalment) bool { return i.task == task })
 	case procedure.CorrectionProposed:
@@ -179,11 +174,11 @@ func (t *Trail) follow(e procedure.Event) {
 	case procedure.CaseCorrected:
 		t.followCorrection(e)
 	case procedure.OpinionCorrected:
-		t.followCorrectedDay(payloadOf[procedure.CorrectedOpinion](e))
+		t.followCorrectedDay(procedure.PayloadOf[procedure.CorrectedOpinion](e))
 	case procedure.CaseMigrated:
 		t.followStandard(e)
 	case procedure.ChildOpened, procedure.ChildEnded:
-		t.followChild(e, payloadOf[procedure.Child](e))
+		t.followChild(e, procedure.PayloadOf[procedure.Child](e))
 	}
 }
 

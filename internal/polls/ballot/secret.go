@@ -11,6 +11,7 @@ import (
 	"golang.org/x/mod/sumdb/note"
 
 	"gongzhi/internal/platform/seal"
+	"gongzhi/internal/procedure/plaintext"
 	"gongzhi/rules/identity"
 )
 
@@ -113,15 +114,13 @@ func NormalizeTracker(typed string) string { return strings.Map(normalizeCodeRun
 
 // normalizeCodeRune returns the canonical form of a character of a code, or -1 for a separator.
 func normalizeCodeRune(r rune) rune {
-	if r >= '！' && r <= '～' { // full width
-		r -= '！' - '!'
-	}
+	r = plaintext.HalfWidth(r)
 	if r >= 'a' && r <= 'z' {
 		r -= 'a' - 'A'
 	}
 
 	switch r {
-	case ' ', '\t', '\r', '\n', '\u00a0', '　', '-', '‐', '‑', '–', '—', '−':
+	case ' ', '\t', '\r', '\n', '\u00a0', '-', '‐', '‑', '–', '—', '−':
 		return -1
 	case 'O':
 		return '0'

@@ -61,3 +61,22 @@ func Excerpt(text string, most int) string {
 	}
 	return text
 }
+
+// Truncate returns text in at most most characters. Unlike [Excerpt], it counts the ellipsis among them.
+func Truncate(text string, most int) string {
+	if runes := []rune(text); len(runes) > most {
+		return string(runes[:most-1]) + "…"
+	}
+	return text
+}
+
+// HalfWidth converts a full-width letter, digit, punctuation mark or space to ASCII, and returns any other as it is.
+func HalfWidth(r rune) rune {
+	switch {
+	case r >= '！' && r <= '～':
+		return r - '！' + '!'
+	case r == '　':
+		return ' '
+	}
+	return r
+}

@@ -31,7 +31,7 @@ func (f *Fold) examine(e procedure.Event) error {
 	case procedure.TaskAnswered:
 		return withPayload(examineAnswer)(f, e)
 	case procedure.NoticePlaced:
-		return f.examinePlacement(e, PayloadOf[procedure.Placed](e))
+		return f.examinePlacement(e, procedure.PayloadOf[procedure.Placed](e))
 	}
 	return nil
 }

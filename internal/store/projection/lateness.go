@@ -1,7 +1,6 @@
 package projection
 
 import (
-	"encoding/json"
 	"time"
 
 	"gongzhi/internal/procedure"
@@ -65,7 +64,8 @@ func (f *Fold) followExcuse(e procedure.Event) {
 	case since == nil:
 	case !e.Actor.IsSystem(), e.At.Sub(*since) > oneStep:
 		f.Doc.ExcusedAt = nil
-	case e.Type == procedure.TaskClosed && PayloadOf[procedure.Dropped](e).Reason() == procedure.DropCaseEnded:
+	case e.Type == procedure.TaskClosed &&
+		procedure.PayloadOf[procedure.Dropped](e).Reason() == procedure.DropCaseEnded:
 		f.Doc.ExcusedAt = nil // who has ended the case is recorded only after its tasks
 	}
 }
@@ -77,12 +77,13 @@ func (f *Fold) followExcuse(e procedure.Event) {
 func (f *Fold) isExcuse(e procedure.Event) bool {
 	switch e.Type {
 	case procedure.CaseCorrected:
-		proposal := PayloadOf[procedure.Corrected](e).Proposal
+		proposal := procedure.PayloadOf[procedure.Corrected](e).Proposal
 		return proposal != 0 && proposal != f.Doc.Reconsidered
 	case procedure.ClockRedated:
-		return e.Actor != procedure.SystemEngine || PayloadOf[procedure.Clocked](e).Ground == procedure.GroundHold
+		return e.Actor != procedure.SystemEngine ||
+			procedure.PayloadOf[procedure.Clocked](e).Ground == procedure.GroundHold
 	case procedure.TaskAnswered:
-		return record.MovesElectionDay(f.Doc.Kind, PayloadOf[procedure.Answered](e))
+		return record.MovesElectionDay(f.Doc.Kind, procedure.PayloadOf[procedure.Answered](e))
 	}
 	return false
 }
@@ -96,10 +97,4 @@ func (f *Fold) isExcused(due time.Time) bool {
 func (f *Fold) countMissed(n int) {
 	f.Doc.MissedCount += n
 	f.Doc.WasLate = f.Doc.MissedCount > 0
-}
-
-// PayloadOf returns what can be read of an event's payload. The event's handler refuses an unreadable one.
-func PayloadOf[P any](e procedure.Event) (p P) {
-	_ = json.Unmarshal(e.Data, &p)
-	return p
 }

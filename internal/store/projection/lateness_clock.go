@@ -16,7 +16,7 @@ import (
 // judgeClock applies an event of a clock with the handler h. It marks the clock as missed if it had run out and is now
 // paused, moved or stopped.
 func (f *Fold) judgeClock(e procedure.Event, h handler) error {
-	it, err := f.deadlines.Get(PayloadOf[struct{ Clock string }](e).Clock)
+	it, err := f.deadlines.Get(procedure.PayloadOf[struct{ Clock string }](e).Clock)
 	if err != nil {
 		return err
 	}

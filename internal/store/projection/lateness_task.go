@@ -22,7 +22,7 @@ type taskChange struct {
 // judgeTask applies an event of a task with the handler h. It records whether the task has missed its deadline, and
 // attributes the delay to whoever held the task.
 func (f *Fold) judgeTask(e procedure.Event, h handler) error {
-	id := PayloadOf[struct{ Task string }](e).Task
+	id := procedure.PayloadOf[struct{ Task string }](e).Task
 	c := taskChange{Fold: f, event: e}
 	if e.Type != procedure.TaskOpened {
 		it, err := f.Tasks.Get(id)
@@ -66,7 +66,7 @@ func (c taskChange) judge() error {
 			c.list()
 		}
 	default: // its holder stops working on it
-		wasHolderLate := PayloadOf[struct{ Late bool }](c.event).Late
+		wasHolderLate := procedure.PayloadOf[struct{ Late bool }](c.event).Late
 		if wasHolderLate || c.wasOverdue() {
 			c.miss(wasHolderLate || !c.was.Unmanned)
 		}
@@ -149,9 +149,9 @@ func (c taskChange) judgeAnswer() error {
 func (c taskChange) isBackfill() bool {
 	switch c.event.Type {
 	case procedure.TaskAnswered:
-		return PayloadOf[struct{ Happened procedure.Happened }](c.event).Happened.Backfilled
+		return procedure.PayloadOf[struct{ Happened procedure.Happened }](c.event).Happened.Backfilled
 	case procedure.OpinionCorrected:
-		return PayloadOf[struct{ Day procedure.CorrectedDay }](c.event).Day.Backfilled
+		return procedure.PayloadOf[struct{ Day procedure.CorrectedDay }](c.event).Day.Backfilled
 	}
 	return false
 }

@@ -38,7 +38,7 @@ func isLater(due, than time.Time) bool { return due.Sub(than) > leastGain }
 func (f *Fold) followAct(e procedure.Event) {
 	isOver := f.Doc.Act != nil && e.At.Sub(f.Doc.Act.At) > oneStep
 	switch {
-	case e.Type == procedure.CaseCorrected && PayloadOf[procedure.Corrected](e).Proposal != 0,
+	case e.Type == procedure.CaseCorrected && procedure.PayloadOf[procedure.Corrected](e).Proposal != 0,
 		e.Actor == procedure.SystemSchedule:
 		f.Doc.Act = nil
 	case e.Type == procedure.TaskRead: // it has no consequences
@@ -53,7 +53,7 @@ func (f *Fold) followAct(e procedure.Event) {
 // an official separates it. The record of this case does not say who has ended or revised the other one, and it
 // may be the same person.
 func (f *Fold) followJoin(e procedure.Event) {
-	joined := PayloadOf[procedure.Joined](e)
+	joined := procedure.PayloadOf[procedure.Joined](e)
 	if joined.Into == "" { // this is the lead case
 		return
 	}

@@ -186,7 +186,7 @@ func IsReportToSelf(e procedure.Event, holder procedure.Holder) bool {
 	if e.Type != procedure.TaskReminded || !e.Actor.IsSystem() {
 		return false
 	}
-	p := PayloadOf[procedure.Reminded](e)
+	p := procedure.PayloadOf[procedure.Reminded](e)
 	return p.Late == nil && slices.ContainsFunc(p.Told(e), holder.IsSame)
 }
 

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+
+	"gongzhi/internal/procedure/plaintext"
 )
 
 const (
@@ -39,12 +41,7 @@ func redactError(err error, secrets []string) string {
 	words := strings.FieldsFunc(withoutCredentials(text), func(r rune) bool {
 		return unicode.IsSpace(r) || unicode.IsControl(r)
 	})
-	line := []rune(strings.Join(words, " "))
-	if len(line) > maxDetail {
-		return string(line[:maxDetail]) + "…"
-	}
-
-	return string(line)
+	return plaintext.Excerpt(strings.Join(words, " "), maxDetail)
 }
 
 // SplitURLSecrets returns the printable part of a URL, and its passwords. ok is false if the URL is malformed or the

@@ -233,7 +233,7 @@ func (t *Table) askWord(row *Row, column int, text string) string {
 	if cells := row.block.columns[column]; len(cells) > 0 {
 		q.Default = cmp.Or(
 			c.suggestedBy(row.block.columnKey(cells[0]), text),
-			c.suggestedBy(row.block.plainKey(cells[0]), text),
+			c.suggestedBy(row.block.questionSubject(cells[0]), text),
 			c.laterMeaning(text),
 		)
 	}

@@ -69,7 +69,7 @@ func (f *finder) askSource(
 	}
 
 	revised := f.reviseSource(currentBlock, column, likely[currentBlock])
-	if asked, at := f.findFormColumn(currentBlock, column); asked != nil {
+	if asked, at := f.findSurveyColumn(currentBlock, column); asked != nil {
 		question.Choices = slices.Clone(choices)
 		for _, c := range currentBlock.columnChoices([]int{at}, nil) {
 			if !slices.Contains(choices, c) {
@@ -163,7 +163,7 @@ func (f *finder) reviseSource(b *block, c Column, likely string) string {
 		return ""
 	}
 
-	if asked, at := f.findFormColumn(b, c); asked != nil {
+	if asked, at := f.findSurveyColumn(b, c); asked != nil {
 		if likely == "" || (likely != Absent && asked.fitsThroughout(c)) {
 			return byHeading + b.columnKey(at)
 		}

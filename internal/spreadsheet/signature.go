@@ -11,25 +11,65 @@ import (
 )
 
 // This file finds the signature (落款) below a table: who has issued it, who has made it, and the day. Its lines often
-// stand in the column of names, where each alone would pass for a row.
+// stand in the column of names, where each alone would pass for a row. In this list, the last three lines are no
+// voters:
+//
+//	序号  姓名
+//	41    张三
+//	      潮声社区居民委员会（盖章）  an issuer and the place for its seal
+//	      制表人：李四                a label and its value
+//	      2026年9月28日               a day
+//
+// All patterns match a text after compactText, which has no spaces and no full-width punctuation.
 
-// Patterns of the parts of a signature. They match a text without spaces, after foldWidth.
+// The ways to write the day of a signature.
+const (
+	dayInChinese = `[0-9〇○零O一二三四五六七八九]{4}年` + monthOrDay + `月(` + monthOrDay + `日)?` // 二〇二六年九月
+	monthOrDay   = `[0-9一二三四五六七八九十_]{0,4}`                                           // 9, 二十八, or a gap to fill in
+	dayLeftBlank = `_*年_*月_*日`                                                       // ____年__月__日
+	dayInDigits  = `(19|20)[0-9]{2}[-./][0-9]{1,2}[-./][0-9]{1,2}`                   // 2026.9.28
+)
+
+// The endings of the name of a body. A short ending needs some characters before it, for which the dots stand.
+const (
+	fullBodyEnding    = `委员会|[居业村]委会|筹备组|工作组|领导小组|办公室|办事处|政府|党工?委|党总支|党支部|联席会议|业主大会`
+	placeOrFirmEnding = `.(街道|社区|中心|公司|集团|协会|联合会|工会|[妇残]联)` // 潮声社区, but not 社区 alone
+	agencyEnding      = `..[局厅办委部处所站院队]`                    // 民政局
+	sectionEnding     = `....科`                             // 社会事务科, but not the person 王建科
+)
+
+// The parts of the title of a piece of work.
+const (
+	workVerb = `协助|配合|指导|监督|组织[^部]|召[开集]|开展|参[与加]|做好|办理|负责|承担|支持|推[进动选]|` +
+		`[建设成]立|[组创筹]建|建设[^局街]|管理|服务|选举|维护|引导|培育|不得|禁止|严禁`
+	workEnding = `[查调]处|[代帮督交承通]办|干部|[所站院队科]`
+)
+
 var (
-	signedDay = pattern.MustCompile(`(日期:?)?([0-9〇○零O一二三四五六七八九]{4}年[0-9一二三四五六七八九十_]{0,4}月([0-9一二三四五六七八九十_]{0,4}日)?|` +
-		`_*年_*月_*日|(19|20)[0-9]{2}[-./][0-9]{1,2}[-./][0-9]{1,2})(印发|印制|制)?`)
+	// signedDay finds a day, with the words that may surround it: 日期:2026.9.28, 2026年9月28日印发.
+	signedDay = pattern.MustCompile(`(日期:?)?(` + dayInChinese + `|` + dayLeftBlank + `|` + dayInDigits + `)(印发|印制|制)?`)
+
+	// sealMark finds the place for a seal: (盖章) or (公章) anywhere, or 盖章: at the end.
 	sealMark = pattern.MustCompile(`\((加?盖公?章|公章|签章|代章|印章|章)\):?|盖章:?$`)
-	// signerLabel begins the cell that names who has made or checked the table.
-	signerLabel = pattern.MustCompile(`^(制表|填表|填报|制单|编制|审核|复核|审批|经办|校对|负责|联系)(人|人员|单位|日期|时间|电话)?` +
-		`(\((签字|签名|盖章|公章)\))?:`)
-	// bareLabel is a label that needs no colon, because it is nobody's job title.
-	bareLabel  = pattern.MustCompile(`^((制表|填表|制单)(人员|人|单位|日期|时间)|填报(人$|单位|日期|时间))`)
-	issuerName = pattern.MustCompile(`^[\p{Han}0-9A-Za-z()·、,]{0,60}(委员会|[居业村]委会|筹备组|工作组|领导小组|办公室|办事处|政府|` +
-		`党工?委|党总支|党支部|联席会议|业主大会|.(街道|社区|中心|公司|集团|协会|联合会|工会|[妇残]联)|..[局厅办委部处所站院队]|....科)$`)
-	// unlikePerson ends no name of a person, although the text may begin with a surname: 区政府, 司法局.
-	unlikePerson = pattern.MustCompile(`(社区|街道|公司|政府|委会)$|^([区市县]|司法|商务|应急|水[利务]|文[旅化明]|卫[健生]|民[政宗]|房[管产]|[农林]业|金融|信访|安监).*[局办委]$`)
-	// workTitle is the title of work that ends as the name of a body does: 指导成立业主委员会, 矛盾纠纷调处.
-	workTitle = pattern.MustCompile(`^(协助|配合|指导|监督|组织[^部]|召[开集]|开展|参[与加]|做好|办理|负责|承担|支持|推[进动选]|` +
-		`[建设成]立|[组创筹]建|建设[^局街]|管理|服务|选举|维护|引导|培育|不得|禁止|严禁)|([查调]处|[代帮督交承通]办|干部|[所站院队科])$`)
+
+	// labelWithColon begins the cell that names who has made or checked the table: 制表人:, 审核(签字):.
+	labelWithColon = pattern.MustCompile(`^(制表|填表|填报|制单|编制|审核|复核|审批|经办|校对|负责|联系)` +
+		`(人|人员|单位|日期|时间|电话)?(\((签字|签名|盖章|公章)\))?:`)
+
+	// labelWithoutColon is a label that needs no colon, because it is nobody's job title: 制表人 in 制表人李四.
+	labelWithoutColon = pattern.MustCompile(`^((制表|填表|制单)(人员|人|单位|日期|时间)|填报(人$|单位|日期|时间))`)
+
+	// bodyName matches a whole text that ends as the name of a body does: 潮声社区居民委员会, 区民政局.
+	bodyName = pattern.MustCompile(`^[\p{Han}0-9A-Za-z()·、,]{0,60}(` +
+		fullBodyEnding + `|` + placeOrFirmEnding + `|` + agencyEnding + `|` + sectionEnding + `)$`)
+
+	// bodyLikePerson matches a body whose name is as short as a person's and may begin with a surname: 区政府, 司法局.
+	bodyLikePerson = pattern.MustCompile(`(社区|街道|公司|政府|委会)$|` +
+		`^([区市县]|司法|商务|应急|水[利务]|文[旅化明]|卫[健生]|民[政宗]|房[管产]|[农林]业|金融|信访|安监).*[局办委]$`)
+
+	// workTitle matches the title of work that bodyName would take for a body: 指导成立业主委员会 by its verb, and
+	// 矛盾纠纷调处 by its ending.
+	workTitle = pattern.MustCompile(`^(` + workVerb + `)|(` + workEnding + `)$`)
 )
 
 // maxSignatureLines is how many lines a signature may have, and maxSignatureCells how many filled cells each.
@@ -40,7 +80,7 @@ const (
 
 // signatureParts says what a line of a signature has.
 type signatureParts struct {
-	issuers, days []int // columns of the sheet
+	issuers, days []int // columns of the worksheet
 	hasSeal       bool
 	hasLabel      bool
 }
@@ -79,7 +119,7 @@ func (b *block) lineAt(i int) *line {
 // findSignatureEnd returns the index after the signature that begins at line first of b, or first if none does. The
 // name of a body needs a day, a seal or a label below it, unless it closes the table after an empty row.
 func (f *finder) findSignatureEnd(b *block, first int, required []int) int {
-	end, proven := first, first
+	end, proven := first, first // proven is the index after the last line with a day, a seal or a label
 	hasSigner := false
 	for ; end < min(len(b.lines)+len(b.below), first+maxSignatureLines); end++ {
 		parts, fits := f.readSignatureLine(b.lineAt(end))
@@ -111,7 +151,7 @@ func (f *finder) findSignatureEnd(b *block, first int, required []int) int {
 // serial number, a person's name without a label, or a cell that is merged with the row above.
 func (f *finder) readSignatureLine(l *line) (parts signatureParts, fits bool) {
 	filled := 0
-	awaitsValue := false
+	awaitsValue := false // the cell before had only a label, so this one may have any text
 	for at, c := range l.cells {
 		if c.Text == "" || c.Across {
 			continue
@@ -158,27 +198,27 @@ func compactText(c Cell) string { return removeSpaces(foldWidth(c.Text)) }
 
 // cutLabel returns what follows a label such as 制表人： at the start of text, and whether there is such a label.
 func (f *finder) cutLabel(text string) (value string, isLabelled bool) {
-	if signerLabel.MatchString(text) {
-		return signerLabel.ReplaceAllString(text, ""), true
+	if labelWithColon.MatchString(text) {
+		return labelWithColon.ReplaceAllString(text, ""), true
 	}
-	if !bareLabel.MatchString(text) {
+	if !labelWithoutColon.MatchString(text) {
 		return "", false
 	}
 
-	value = bareLabel.ReplaceAllString(text, "")
+	value = labelWithoutColon.ReplaceAllString(text, "")
 	name := signedDay.ReplaceAllString(value, "")
 	return value, name == "" || identity.LooksLikeName(name) || f.isIssuer(name)
 }
 
 // isIssuer reports whether a text is the name of a body, or several such names.
-func (f *finder) isIssuer(text string) bool { return issuerName.MatchString(text) && f.mayBeBody(text) }
+func (f *finder) isIssuer(text string) bool { return bodyName.MatchString(text) && f.mayBeBody(text) }
 
 // mayBeBody reports whether a text is neither the name of a person nor, in a table of work, the title of a row.
 func (f *finder) mayBeBody(text string) bool {
 	if f.spec.Columns[f.spec.Subject].Kind == Prose && workTitle.MatchString(text) {
 		return false
 	}
-	return !identity.LooksLikeName(text) || unlikePerson.MatchString(text)
+	return !identity.LooksLikeName(text) || bodyLikePerson.MatchString(text)
 }
 
 // continuesTable reports whether line i of b is a row like those above it, although it has only the parts of a

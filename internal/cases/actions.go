@@ -213,8 +213,8 @@ func (loaded Loaded) answerAction(task record.Task, option procedure.Option) Act
 	}
 	o.AllowsBatch = stage.AllowsBatch && option.IsPlainForward() && task.IsDeciding()
 	if o.Allowed {
-		o.Needs.EarliestDay = loaded.earliestDay(task, option)
-		o.Needs.BeforeTask = loaded.daysBeforeTask(task, option)
+		o.Needs.EarliestDay = loaded.StepDays().EarliestDay(task, option)
+		o.Needs.BeforeTask = loaded.StepDays().DaysBeforeTask(task, option)
 	}
 	if o.Needs.Form && !o.Needs.EarliestDay.IsZero() {
 		o.Needs.DayField = stage.DayField

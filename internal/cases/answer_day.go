@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/cases/stepdays"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/jsontree"
 	"gongzhi/internal/procedure/plaintext"
@@ -38,33 +39,6 @@ func (loaded Loaded) actTime() time.Time {
 	return loaded.Now
 }
 
-// earliestDay returns the first day on which the step of an answer may have happened: that of the previous step. It is
-// zero if the answer can have no day but today.
-func (loaded Loaded) earliestDay(t record.Task, option procedure.Option) calendar.Date {
-	day := reachedDay(t)
-	if !loaded.takesEarlierDay(t, option) || !day.Before(calendar.DateOf(loaded.Now)) {
-		return calendar.Date{}
-	}
-	return day
-}
-
-// takesEarlierDay reports whether an answer to t records a step that may have been taken before it is typed.
-func (loaded Loaded) takesEarlierDay(t record.Task, option procedure.Option) bool {
-	stage, _ := loaded.Proc.Stage(t.Stage)
-	isReport := t.Set.Period != "" // it is handed in here
-	return loaded.Proc.AllowsEarlierDay(stage, option) && t.IsDeciding() && !isReport
-}
-
-// earliestDayOfTask returns the earliestDay of the given answer of t or, with NoAnswer, of any.
-func (loaded Loaded) earliestDayOfTask(t record.Task, answer procedure.Answer) (day calendar.Date) {
-	for _, option := range t.Answers() {
-		if answer == procedure.NoAnswer || answer == option.Answer {
-			day = cmp.Or(day, loaded.earliestDay(t, option))
-		}
-	}
-	return day
-}
-
 // withEarlierDay returns loaded for an answer to t that happened on the day in names. It refuses a day that the
 // answer cannot have.
 func (loaded Loaded) withEarlierDay(t record.Task, answer procedure.Answer, in *HappenedInput) (Loaded, error) {
@@ -74,7 +48,7 @@ func (loaded Loaded) withEarlierDay(t record.Task, answer procedure.Answer, in *
 
 	day, err := calendar.ParseDate(in.Day)
 	today := calendar.DateOf(loaded.Now)
-	earliest := cmp.Or(loaded.firstDayOfAnswer(t, answer), loaded.earliestDayOfTask(t, answer))
+	earliest := cmp.Or(loaded.StepDays().FirstDayOfAnswer(t, answer), loaded.StepDays().EarliestDayOfTask(t, answer))
 
 	switch {
 	case err != nil:
@@ -97,7 +71,7 @@ func (loaded Loaded) withEarlierDay(t record.Task, answer procedure.Answer, in *
 // ErrTooEarly refuses a day before earliest, the first one that the step of t can have.
 func ErrTooEarly(t record.Task, earliest calendar.Date) *procedure.Error {
 	why := "本环节最早可于该日办理，请核对日期。"
-	if earliest.Before(reachedDay(t)) {
+	if earliest.Before(stepdays.ReachedDay(t)) {
 		why = "本环节所依据的申请、决定或公示于该日完成。"
 	}
 	return ErrHappened("day", "「实际办理日期」不能早于"+earliest.Long()+"："+why)
@@ -134,7 +108,7 @@ func (s *Service) checkFormOfTask(
 	ctx context.Context, loaded Loaded, t record.Task, sent json.RawMessage,
 ) (answerForm, error) {
 	c, err := s.checkEditedForm(ctx, loaded, t, sent)
-	earliest := loaded.earliestDayOfTask(t, procedure.NoAnswer)
+	earliest := loaded.StepDays().EarliestDayOfTask(t, procedure.NoAnswer)
 	if err != nil || c.check.OK || loaded.happened != nil || earliest.IsZero() {
 		return c, err
 	}

@@ -29,7 +29,7 @@ func meetsPassed(due *time.Time, day calendar.Date, entered time.Time) bool {
 // addRecordedDay gives c, an answer to t that names no day, the day that a feature has on record for the work
 // (Blocker.DoneOn), if that day meets a deadline that has passed, or with Blocker.AlwaysDated.
 func (s *Service) addRecordedDay(ctx context.Context, loaded Loaded, t record.Task, c *procedure.Command) error {
-	recorded, earliest := loaded.blockers[t.ID][c.Answer], loaded.earliestDayOfTask(t, c.Answer)
+	recorded, earliest := loaded.blockers[t.ID][c.Answer], loaded.StepDays().EarliestDayOfTask(t, c.Answer)
 	if recorded.DoneOn.IsZero() || earliest.IsZero() {
 		return nil
 	}

@@ -43,7 +43,7 @@ func paymentAfterPublication(s *sample) {
 
 func TestHowFarBeforeItsTaskAStepMayBeDated(t *testing.T) {
 	t.Parallel()
-	rule := ruleOf(t, func(s *sample) calendar.Date { return s.firstDayOfAnswer(*s.task, procedure.Paid) },
+	rule := ruleOf(t, func(s *sample) calendar.Date { return s.StepDays().FirstDayOfAnswer(*s.task, procedure.Paid) },
 		paymentAfterPublication)
 	var none calendar.Date
 

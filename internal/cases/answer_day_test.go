@@ -35,7 +35,7 @@ func TestAnAnswerIsDatedBetweenThePreviousStepAndToday(t *testing.T) {
 
 func TestTheEarliestDayOfAnAnswer(t *testing.T) {
 	t.Parallel()
-	rule := ruleOf(t, func(s *sample) calendar.Date { return s.earliestDayOfTask(*s.task, procedure.Paid) })
+	rule := ruleOf(t, func(s *sample) calendar.Date { return s.StepDays().EarliestDayOfTask(*s.task, procedure.Paid) })
 	rule.gives(
 		casestest.InOctober(9),
 		"the previous step was dated back",

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"gongzhi/internal/cases/standing"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/wording"
 	"gongzhi/internal/record"
@@ -20,13 +21,13 @@ type Awaiting struct {
 
 // describeAwaiting returns the tasks for which the case waits. That of a suspended case has none.
 func (loaded Loaded) describeAwaiting(waits []record.Wait) Awaiting {
-	tasks := slicex.Filter(loaded.Tasks, loaded.waitsForTask)
+	tasks := slicex.Filter(loaded.Tasks, loaded.Standing().WaitsForTask)
 	if len(tasks) == 0 || loaded.Case.Suspended != nil {
 		return Awaiting{}
 	}
 
 	slices.SortStableFunc(tasks, func(a, b record.Task) int {
-		return cmp.Or(loaded.rankAwaited(a)-loaded.rankAwaited(b), CompareTasksByDue(a, b))
+		return cmp.Or(loaded.rankAwaited(a)-loaded.rankAwaited(b), standing.CompareTasksByDue(a, b))
 	})
 	a := Awaiting{Tasks: slicex.Map(tasks, func(t record.Task) string { return t.ID })}
 
@@ -36,7 +37,7 @@ func (loaded Loaded) describeAwaiting(waits []record.Wait) Awaiting {
 	}
 
 	var said wording.Sentence
-	ofParties := slicex.Filter(loaded.listOpenWaits(waits), func(w procedure.Waiting) bool {
+	ofParties := slicex.Filter(loaded.Standing().ListOpenWaits(waits), func(w procedure.Waiting) bool {
 		return w.AwaitedParty != "" && w.AwaitedParty != procedure.Time
 	})
 	if len(ofParties) > 0 {
@@ -44,7 +45,7 @@ func (loaded Loaded) describeAwaiting(waits []record.Wait) Awaiting {
 		said.Text = strings.Replace(said.Text, "当前等待", "同时等待", 1)
 	}
 
-	said = loaded.withClerkNote(loaded.withLapseNote(withWaitNotes(said, loaded.Proc, waits), loaded.Now))
+	said = loaded.withClerkNote(loaded.withLapseNote(standing.WithWaitNotes(said, loaded.Proc, waits), loaded.Now))
 	a.IsWhole, a.Remarks = true, said.Text
 	return a
 }
@@ -61,9 +62,4 @@ func (loaded Loaded) rankAwaited(t record.Task) int {
 		return 1
 	}
 	return 2
-}
-
-// CompareTasksByDue orders tasks by their deadlines.
-func CompareTasksByDue(a, b record.Task) int {
-	return compareByDue(wording.Pending{Due: a.Due}, wording.Pending{Due: b.Due})
 }

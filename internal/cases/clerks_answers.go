@@ -97,7 +97,7 @@ func (loaded Loaded) checkClerkAnswer(t record.Task, answer procedure.Answer) *p
 func (loaded Loaded) withClerkNote(said wording.Sentence) wording.Sentence {
 	i := slices.IndexFunc(loaded.Tasks, func(t record.Task) bool {
 		isForAnyClerk := loaded.isOpenToClerks(t) && t.Stage != voting.SecondEntryStage
-		return t.State == record.TaskOpen && isForAnyClerk && !loaded.WaitsForCorrection(t)
+		return t.State == record.TaskOpen && isForAnyClerk && !loaded.Standing().WaitsForCorrection(t)
 	})
 	if !loaded.hasAbleClerks || i < 0 {
 		return said

@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
+	"gongzhi/internal/cases/standing"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/wording"
 	"gongzhi/internal/record"
@@ -142,24 +143,6 @@ type WaitView struct {
 	Begins string                  `json:"begins,omitempty" doc:"the civil day of the beginning, if the case waits for something to begin"`
 }
 
-// WithAwaitedParty relabels a wait with the party that acts meanwhile and what it does, if the procedure names one.
-func WithAwaitedParty(p procedure.Procedure, w record.Wait) record.Wait {
-	if party, named := p.Awaits[w.What]; named {
-		w.AwaitedParty = party.Who
-		w.For = party.Does
-	}
-	w.For = cmp.Or(p.Beginnings[w.What], w.For)
-	return w
-}
-
-// FindBeginning returns the day on which the thing that a case waits for begins, or "" if it waits for an end.
-func FindBeginning(p procedure.Procedure, w record.Wait) string {
-	if _, begins := p.Beginnings[w.What]; !begins || w.Until == nil {
-		return ""
-	}
-	return calendar.DateOf(*w.Until).String()
-}
-
 func waitViews(p procedure.Procedure, waits []record.Wait, now time.Time) []WaitView {
 	views := make([]WaitView, len(waits))
 	for i, w := range waits {
@@ -167,7 +150,7 @@ func waitViews(p procedure.Procedure, waits []record.Wait, now time.Time) []Wait
 		if party, named := p.Awaits[w.What]; named {
 			views[i].Party = &party
 		}
-		views[i].Begins = FindBeginning(p, w)
+		views[i].Begins = standing.FindBeginning(p, w)
 		if w.Closed == nil && w.Until != nil {
 			views[i].Left = wording.DaysLeft(*w.Until, now)
 		}

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/cases/standing"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/wording"
 	"gongzhi/internal/record"
@@ -62,13 +63,13 @@ func TestACaseThatWaitsForADaySaysWhatHappensOnIt(t *testing.T) {
 	texts := procedure.WaitTexts{Beginnings: map[string]string{"start": "发布采购公告"}}
 	day := time.Date(2026, time.September, 24, 0, 0, 0, 0, calendar.Zone)
 	waits := []record.Wait{{What: "start", Until: &day}}
-	said, _ := describePlannedStart(procedure.Procedure{WaitTexts: texts}, waits, day.AddDate(0, 0, -9))
+	said, _ := standing.DescribePlannedStart(procedure.Procedure{WaitTexts: texts}, waits, day.AddDate(0, 0, -9))
 	require.Equal(t, "当前等待至 9月24日（周四） 发布采购公告。", said.Text)
 }
 
 func TestALongTermMatterDoesNotWaitForItsEnd(t *testing.T) {
 	t.Parallel()
-	said, _ := describePlannedStart(procedure.Procedure{},
+	said, _ := standing.DescribePlannedStart(procedure.Procedure{},
 		[]record.Wait{{What: "execution", Outside: true}}, time.Time{})
 	require.Equal(t, "长期执行，无结束日期。", said.Text)
 }

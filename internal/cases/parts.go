@@ -3,6 +3,7 @@ package cases
 import (
 	"context"
 
+	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases/dayplan"
 	"gongzhi/internal/cases/debts"
@@ -14,6 +15,9 @@ import (
 	"gongzhi/internal/cases/preparations"
 	"gongzhi/internal/cases/printing"
 	"gongzhi/internal/cases/reseating"
+	"gongzhi/internal/cases/standing"
+	"gongzhi/internal/cases/stepdays"
+	"gongzhi/internal/record"
 )
 
 // This file builds the small services of the packages below this one. They hold no state apart from the caches of
@@ -152,3 +156,19 @@ func (s *Service) NoticeStates() noticestate.Marker {
 
 // Repeats returns the finder of returned payments that have to be made again.
 func (s *Service) Repeats() payouts.Repeats { return payouts.Repeats{Store: s.Reader, Lists: s.Lists} }
+
+// StepDays returns what finds the earlier days that the case's answers may name.
+func (loaded Loaded) StepDays() stepdays.Bounds {
+	meetingDay := func(t record.Task) calendar.Date {
+		if !loaded.isMeetingTask(t) {
+			return calendar.Date{}
+		}
+		return loaded.firstDayOfMeeting()
+	}
+	return stepdays.Bounds{Proc: loaded.Proc, Tasks: loaded.Tasks, Now: loaded.Now, MeetingDay: meetingDay}
+}
+
+// Standing returns what says for whom the case waits, or why it has ended.
+func (loaded Loaded) Standing() standing.Case {
+	return standing.Case{Proc: loaded.Proc, Case: loaded.Case, Tasks: loaded.Tasks}
+}

@@ -313,7 +313,8 @@ func (e Entry) HasDay() bool { return !e.Task.HappenedOn.IsZero() || e.IsPayment
 func (p CasePast) MayHaveMissedDay(t record.Task) bool {
 	stage, _ := p.Proc.Stage(t.Stage)
 	option, _ := stage.Option(t.Answer)
-	if t.State != record.TaskDone || !option.OffPlatform || stage.DayField != "" || !p.takesEarlierDay(t, option) {
+	if t.State != record.TaskDone || !option.OffPlatform || stage.DayField != "" ||
+		!p.StepDays().TakesEarlierDay(t, option) {
 		return false
 	}
 

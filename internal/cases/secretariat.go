@@ -179,7 +179,7 @@ func (loaded Loaded) checkClosingForResult(by procedure.Actor) *procedure.Error 
 // EarliestMeetingDay returns the first day that the result of the awaited meeting may name.
 func (loaded Loaded) EarliestMeetingDay() calendar.Date {
 	if task, found := loaded.FindMeetingTask(); found {
-		return loaded.FirstDayOfStep(task)
+		return loaded.StepDays().FirstDayOfStep(task)
 	}
 	return loaded.firstDayOfMeeting()
 }

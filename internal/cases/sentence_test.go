@@ -1,13 +1,8 @@
 package cases
 
 import (
-	"cmp"
 	"strings"
 	"testing"
-	"time"
-
-	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
 	"gongzhi/internal/cases/casestest"
@@ -40,7 +35,12 @@ func TestARefusedCaseQuotesTheOpinionThatRefusedIt(t *testing.T) {
 	handsOutWork := func(s *sample) { s.Proc.WorkAcceptance = &procedure.StageAnswer{} }
 	headBinds := func(s *sample) { s.Proc.Stages[1].Binding = true }
 	longest := strings.Repeat("无", 200)
-	rule := ruleOf(t, (*sample).findRefusalReason, caseIs(procedure.Refused), objected("没有依据"))
+	rule := ruleOf(
+		t,
+		func(s *sample) string { return s.Standing().FindRefusalReason() },
+		caseIs(procedure.Refused),
+		objected("没有依据"),
+	)
 
 	rule.gives("没有依据", "a refused case")
 	rule.gives("没有依据", "a rejected case", caseIs(procedure.Rejected))
@@ -70,7 +70,7 @@ func TestAPostIsNamedIfItsUnitDoesNotSayWhoIsMeant(t *testing.T) {
 		return func(s *sample) { s.Case.Unit, s.Case.InitiatorRole = "street", role }
 	}
 	heldBy := func(role procedure.Role) func(*sample) { return func(s *sample) { s.task.Holder.Role = role } }
-	rule := ruleOf(t, func(s *sample) string { return s.distinguishingPost(s.task.Holder) })
+	rule := ruleOf(t, func(s *sample) string { return s.Standing().DistinguishingPost(s.task.Holder) })
 
 	rule.gives(title, "another post of the unit has had a task")
 	rule.gives("", "no other has", headIsElsewhere)
@@ -80,47 +80,6 @@ func TestAPostIsNamedIfItsUnitDoesNotSayWhoIsMeant(t *testing.T) {
 	rule.gives("财政所", "an office", headIsElsewhere, heldBy(procedure.OfficeRole(procedure.Street, "财政所")))
 	rule.gives("", "the task names a person", func(s *sample) { s.task.Holder.User = "li" })
 	rule.gives("", "the task names no post", heldBy(""))
-}
-
-func TestTheTaskThatIsDueFirstIsNamedFirst(t *testing.T) {
-	t.Parallel()
-	inOrder := []wording.Pending{
-		{Due: new(noonOf(20))},
-		{Due: new(noonOf(21))},
-		{Expected: casestest.InOctober(16)},
-		{Expected: casestest.InOctober(17)},
-	}
-	for i, a := range inOrder {
-		for j, b := range inOrder {
-			assert.Equal(t, cmp.Compare(i, j), compareByDue(a, b), "tasks %d and %d", i, j)
-		}
-	}
-}
-
-func TestWhichWaitsAreToldAsAPlannedStart(t *testing.T) {
-	t.Parallel()
-	kind := procedure.Procedure{}
-	kind.Beginnings = map[string]string{"voting": "开始投票"}
-	day, closed := new(casestest.InOctober(20).Start()), new(noonOf(13))
-	for _, test := range []struct {
-		name  string
-		waits []record.Wait
-		want  string
-	}{
-		{"no wait", nil, ""},
-		{"a named beginning", []record.Wait{{What: "voting", Until: day}}, "当前等待至 10月20日（周二） 开始投票。"},
-		{"one that has ended", []record.Wait{{What: "voting", Until: day, Closed: closed}}, ""},
-		{"one without a day", []record.Wait{{What: "voting", Outside: true}}, ""},
-		{"another wait comes first", []record.Wait{{What: "display", Until: day}, {What: "voting", Until: day}}, ""},
-		{"work without an end", []record.Wait{{What: "execution", Outside: true}}, "长期执行，无结束日期。"},
-		{"work with an end", []record.Wait{{What: "execution", Outside: true, Until: day}}, ""},
-		{"work that somebody must end", []record.Wait{{What: "execution"}}, ""},
-	} {
-		said, isNamed := describePlannedStart(kind, test.waits, noonOf(15))
-
-		assert.Equal(t, test.want, said.Text, test.name)
-		assert.Equal(t, test.want != "", isNamed, test.name)
-	}
 }
 
 func TestAPausedTaskShowsThePauseOfItsOwnClock(t *testing.T) {
@@ -238,19 +197,4 @@ func TestAPauseASuspensionOrAnEndComesBeforeAWait(t *testing.T) {
 	rule.gives("已发放。", "an end", reviewIsDone, grantIsCompleted, func(w *workplace) {
 		w.Grant.Ends = map[procedure.CaseState]string{procedure.Completed: "已发放"}
 	})
-}
-
-func TestTheSentenceSaysOnceWhatHoldsDuringAnOpenWait(t *testing.T) {
-	t.Parallel()
-	var p procedure.Procedure
-	p.Meanwhile = map[string]string{"held": "暂停履行。", "display": "可以签订。"}
-	waits := make([]record.Wait, 4)
-	for i, what := range []string{"display", "held", "held", "other"} {
-		waits[i].What = what
-	}
-	waits[0].Closed = new(time.Time{})
-
-	said := withWaitNotes(wording.Sentence{Text: "当前等待。"}, p, waits)
-	require.Equal(t, "当前等待。暂停履行。", said.Text)
-	require.Equal(t, []wording.Phrase{{Text: "暂停履行。"}}, said.Parts)
 }

@@ -6,6 +6,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/cases/awaited"
 	"gongzhi/internal/cases/preparations"
+	"gongzhi/internal/cases/stepdays"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/hook"
 	"gongzhi/internal/procedure/wording"
@@ -132,30 +133,30 @@ type ActionView struct {
 
 // Needs describes the input that an action requires.
 type Needs struct {
-	Opinion     bool            `json:"opinion" doc:"whether an opinion or a reason must be written"`
-	Attachment  bool            `json:"attachment" doc:"whether a file must be attached"`
-	Target      bool            `json:"target" doc:"whether a recipient must be named in target"`
-	Clerical    bool            `json:"clerical,omitempty" doc:"whether the receiver of a transfer needs the rights of an organiser or a clerk; /tasks/{id}/receivers says who has them"`
-	ReturnTo    []StageRef      `json:"return_to,omitempty" doc:"the stages to which the case can be sent back"`
-	Ground      []Ground        `json:"ground,omitempty" doc:"the reasons to choose from, for pausing the clock or for ending approved work"`
-	Removable   []TaskRef       `json:"removable,omitempty" doc:"the tasks of the signers who can be removed"`
-	Days        int             `json:"days,omitempty" doc:"the longest extension or display, in days"`
-	Period      string          `json:"period,omitempty" doc:"the value of days in words, with its unit: 5 个工作日"`
-	Notice      []NoticeRef     `json:"notice,omitempty" doc:"the notices that can be displayed again"`
-	Form        bool            `json:"form,omitempty" doc:"whether the application itself can be corrected with the answer"`
-	Disputed    bool            `json:"disputed,omitempty" doc:"whether the answer can name fields of the application that are wrong"`
-	Least       int             `json:"least,omitempty" doc:"the fewest days of display that repair the defect"`
-	Told        bool            `json:"told,omitempty" doc:"whether the resident reads the opinion"`
-	Revises     bool            `json:"revises,omitempty" doc:"whether this answer must change the form; the task's other answers do not change it"`
-	Join        bool            `json:"join,omitempty" doc:"whether the answer must name the case to join"`
-	EarliestDay calendar.Date   `json:"earliest_day,omitzero" doc:"the answer may say that its step happened on this day or a later one"`
-	DayField    string          `json:"day_field,omitempty" doc:"the field of the form that holds the day of the step; only with earliest_day. Send an earlier day in it as happened too"`
-	EarlierOnly bool            `json:"earlier_only,omitempty" doc:"whether the last day for the answer has passed: it is taken only with an earlier day"`
-	AsksDay     bool            `json:"asks_day,omitempty" doc:"whether the case is entered after the fact, so that an answer must name the day of its step in happened, also if that is today; optional only with known_day"`
-	KnownDay    calendar.Date   `json:"known_day,omitzero" doc:"the day of the step that the case has on record already; only with asks_day. An answer that names no day gets it"`
-	BeforeTask  *DaysBeforeTask `json:"before_task,omitempty" doc:"the days before the task that the answer may name too"`
-	LateReason  string          `json:"late_reason,omitempty" doc:"the reason that was last given in the case for a late entry, to be proposed for happened.reason"`
-	Private     bool            `json:"private,omitempty" doc:"whether the opinion and its files are withheld from most readers of the case"`
+	Opinion     bool                     `json:"opinion" doc:"whether an opinion or a reason must be written"`
+	Attachment  bool                     `json:"attachment" doc:"whether a file must be attached"`
+	Target      bool                     `json:"target" doc:"whether a recipient must be named in target"`
+	Clerical    bool                     `json:"clerical,omitempty" doc:"whether the receiver of a transfer needs the rights of an organiser or a clerk; /tasks/{id}/receivers says who has them"`
+	ReturnTo    []StageRef               `json:"return_to,omitempty" doc:"the stages to which the case can be sent back"`
+	Ground      []Ground                 `json:"ground,omitempty" doc:"the reasons to choose from, for pausing the clock or for ending approved work"`
+	Removable   []TaskRef                `json:"removable,omitempty" doc:"the tasks of the signers who can be removed"`
+	Days        int                      `json:"days,omitempty" doc:"the longest extension or display, in days"`
+	Period      string                   `json:"period,omitempty" doc:"the value of days in words, with its unit: 5 个工作日"`
+	Notice      []NoticeRef              `json:"notice,omitempty" doc:"the notices that can be displayed again"`
+	Form        bool                     `json:"form,omitempty" doc:"whether the application itself can be corrected with the answer"`
+	Disputed    bool                     `json:"disputed,omitempty" doc:"whether the answer can name fields of the application that are wrong"`
+	Least       int                      `json:"least,omitempty" doc:"the fewest days of display that repair the defect"`
+	Told        bool                     `json:"told,omitempty" doc:"whether the resident reads the opinion"`
+	Revises     bool                     `json:"revises,omitempty" doc:"whether this answer must change the form; the task's other answers do not change it"`
+	Join        bool                     `json:"join,omitempty" doc:"whether the answer must name the case to join"`
+	EarliestDay calendar.Date            `json:"earliest_day,omitzero" doc:"the answer may say that its step happened on this day or a later one"`
+	DayField    string                   `json:"day_field,omitempty" doc:"the field of the form that holds the day of the step; only with earliest_day. Send an earlier day in it as happened too"`
+	EarlierOnly bool                     `json:"earlier_only,omitempty" doc:"whether the last day for the answer has passed: it is taken only with an earlier day"`
+	AsksDay     bool                     `json:"asks_day,omitempty" doc:"whether the case is entered after the fact, so that an answer must name the day of its step in happened, also if that is today; optional only with known_day"`
+	KnownDay    calendar.Date            `json:"known_day,omitzero" doc:"the day of the step that the case has on record already; only with asks_day. An answer that names no day gets it"`
+	BeforeTask  *stepdays.DaysBeforeTask `json:"before_task,omitempty" doc:"the days before the task that the answer may name too"`
+	LateReason  string                   `json:"late_reason,omitempty" doc:"the reason that was last given in the case for a late entry, to be proposed for happened.reason"`
+	Private     bool                     `json:"private,omitempty" doc:"whether the opinion and its files are withheld from most readers of the case"`
 
 	PublicOpinion bool `json:"public_opinion,omitempty" doc:"whether a public notice may quote the opinion"`
 	PublicFiles   bool `json:"public_files,omitempty" doc:"whether the attached files may be published"`

@@ -93,6 +93,8 @@ var areas = []area{
 				"internal/cases/preparations/*.go",
 				"internal/cases/reseating/*.go",
 				"internal/cases/scheduled/*.go",
+				"internal/cases/standing/*.go",
+				"internal/cases/stepdays/*.go",
 			},
 		},
 	},

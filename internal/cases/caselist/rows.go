@@ -9,6 +9,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/cases/damage"
+	"gongzhi/internal/cases/standing"
 	"gongzhi/internal/payments/money"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/procedure/wording"
@@ -80,8 +81,8 @@ func (s Service) Rows(ctx context.Context, list []record.Case) ([]CaseRow, error
 		c.NameState(kind)
 		row := CaseRow{Case: c, Left: s.Cases.CaseLeft(c, cal)}
 		if i := slices.IndexFunc(waits, func(w record.Wait) bool { return w.Case == c.Number }); i >= 0 {
-			row.showWait(cases.WithAwaitedParty(kind, waits[i]), s.Clock.Now())
-			row.Begins = cases.FindBeginning(kind, waits[i])
+			row.showWait(standing.WithAwaitedParty(kind, waits[i]), s.Clock.Now())
+			row.Begins = standing.FindBeginning(kind, waits[i])
 		}
 		row.StuckCauses = stuckCauses(c, stuck[c.Number])
 		for _, cause := range row.StuckCauses {
@@ -152,7 +153,7 @@ func (r CaseRow) findShownTask(open []record.Task) record.Task {
 	if len(tasks) == 0 {
 		return record.Task{}
 	}
-	return slices.MinFunc(tasks, cases.CompareTasksByDue)
+	return slices.MinFunc(tasks, standing.CompareTasksByDue)
 }
 
 // loadOpenTasks returns the open tasks of some cases, with Optional and Expected.

@@ -25,7 +25,11 @@ type CorrectableDay struct {
 // correctableDay returns the earlier day of an answered task, or nil if it has none. A payment always has a day.
 func (p casePast) correctableDay(t record.Task) *CorrectableDay {
 	if p.Ledger().HasPaid(t) {
-		return &CorrectableDay{Is: payouts.AnswerDay(t), Earliest: p.FirstDayOfStep(t), Latest: p.lastDayOfPayment(t)}
+		return &CorrectableDay{
+			Is:       payouts.AnswerDay(t),
+			Earliest: p.StepDays().FirstDayOfStep(t),
+			Latest:   p.lastDayOfPayment(t),
+		}
 	}
 	if t.HappenedOn.IsZero() && !p.MayHaveMissedDay(t) {
 		return nil
@@ -37,7 +41,7 @@ func (p casePast) correctableDay(t record.Task) *CorrectableDay {
 	}
 	day := CorrectableDay{
 		Is:       payouts.AnswerDay(t),
-		Earliest: p.FirstDayOfStep(t),
+		Earliest: p.StepDays().FirstDayOfStep(t),
 		Latest:   calendar.DateOf(typed),
 	}
 

@@ -35,7 +35,7 @@ func (p casePast) listKeptWaiting() (waiting []string) {
 
 	for _, t := range p.Tasks {
 		isOwed := t.Unfinished() && !t.Optional && !t.IsSpare(p.Tasks)
-		if isOwed && p.WaitsForCorrection(t) && !pending.HasAnswerTo(t.ID) {
+		if isOwed && p.Standing().WaitsForCorrection(t) && !pending.HasAnswerTo(t.ID) {
 			waiting = record.AppendOnce(waiting, t.Holder.Post()+"（确认前不能办理「"+t.Title+"」）")
 		}
 	}

@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/stepdays"
 	"gongzhi/internal/procedure"
 	"gongzhi/internal/slicex"
 	"gongzhi/server/reporting"
@@ -125,7 +126,7 @@ func TestMoneyMayBePaidAfterTheMeetingAndBeforeThePublication(t *testing.T) {
 		var page cases.CaseDetail
 		w.Actor(task.Holder.Unit, task.Holder.Role).Get("/cases/" + c.Number).Must().Into(&page)
 		offer := slicex.First(page.Actions, func(o cases.ActionView) bool { return o.Answer == procedure.Paid })
-		require.Equal(t, &cases.DaysBeforeTask{EarliestDay: held, ReachedDay: w.Today()}, offer.Needs.BeforeTask)
+		require.Equal(t, &stepdays.DaysBeforeTask{EarliestDay: held, ReachedDay: w.Today()}, offer.Needs.BeforeTask)
 		require.Equal(t, "会议纪要今日印发", offer.Needs.LateReason)
 
 		require.True(t, answerOnDay(c, "funding", procedure.Paid, held.AddDays(-1), "").Says("happened.day"))

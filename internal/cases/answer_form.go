@@ -117,7 +117,7 @@ func (loaded Loaded) requestsSupplement(t record.Task, o procedure.Option) bool 
 }
 
 // LoadFilingView returns a case's form with its layout, versions, attachments and warnings. Hidden fields are still
-// included: see filterFiling.
+// included: see FilterFiling.
 func (s *Service) LoadFilingView(ctx context.Context, loaded Loaded) (FilingView, error) {
 	filing, err := s.Reader.CaseFiling(ctx, loaded.Case.Number)
 	if err != nil {

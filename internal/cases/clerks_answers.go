@@ -57,7 +57,7 @@ func (loaded Loaded) answersTask(t record.Task) bool {
 	return loaded.HoldsTask(t) || loaded.answersBesideHolder(t)
 }
 
-// actorForAnswer is actorForTask for an answer, which a clerk may give too.
+// actorForAnswer is ActorForTask for an answer, which a clerk may give too.
 func (loaded Loaded) actorForAnswer(t record.Task) procedure.Actor {
 	if by, holdsPost := loaded.actorInClerkedPost(t); holdsPost {
 		return by

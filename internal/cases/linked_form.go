@@ -38,7 +38,7 @@ func (s *Service) checkChildForm(
 	ctx context.Context, t record.Task, by procedure.Actor, typed json.RawMessage,
 ) (json.RawMessage, hook.Check, error) {
 	opens := childPrefill(t)
-	// may be an assistant in the role of the signer, which principalInActorPost would refuse
+	// may be an assistant in the role of the signer, which PrincipalInActorPost would refuse
 	who := access.From(ctx).InActivePost()
 	if by.For != "" || who.Disabled || who.Active.Unit != by.Unit || who.Active.Role != by.Role {
 		var err error

@@ -68,7 +68,7 @@ func (s *Service) LoadForReading(ctx context.Context, number string) (Loaded, er
 // deskReader is Reader.CaseDesk or Reader.CurrentDesk.
 type deskReader func(ctx context.Context, scope record.Scope, number string) (record.Desk, error)
 
-// LoadCurrent is loadForReading without the superseded tasks, on which no permission depends.
+// LoadCurrent is LoadForReading without the superseded tasks, on which no permission depends.
 func (s *Service) LoadCurrent(ctx context.Context, number string) (Loaded, error) {
 	return s.loadDesk(ctx, number, s.Reader.CurrentDesk)
 }
@@ -149,7 +149,7 @@ type Loaded struct {
 	// superiors are the posts to which open tasks are escalated, by task id. A zero Holder means that there is none.
 	// They are loaded only for operators.
 	superiors map[string]procedure.Holder
-	Snapshot  *procedure.Snapshot // input of the permission rules; nil until withSnapshot builds it
+	Snapshot  *procedure.Snapshot // input of the permission rules; nil until WithSnapshot builds it
 }
 
 // withoutSuperseded returns the case without the tasks that a later round has repeated: see record.Desk.Superseded.

@@ -41,7 +41,7 @@ type Entry struct {
 	Task            record.Task // zero for the filing
 	IsOpinion       bool        // it stands for the opinion and files of the answer, not for its values
 	IsPayment       bool        // it stands for the opinion of a payment: see Loaded.hasPaid
-	mayLackDay      bool        // see CasePast.mayHaveMissedDay
+	mayLackDay      bool        // see CasePast.MayHaveMissedDay
 }
 
 // Title returns the name of the step at which the entry was made.

@@ -24,7 +24,7 @@ func (loaded Loaded) Ledger() payouts.Ledger {
 	return payouts.Ledger{Proc: loaded.Proc, Tasks: loaded.Tasks}
 }
 
-// NewPayoutReader returns the reader of a case's payments. events are those of loadMoneyEvents.
+// NewPayoutReader returns the reader of a case's payments. events are those of LoadMoneyEvents.
 func (s *Service) NewPayoutReader(
 	ctx context.Context, loaded Loaded, events []procedure.Event, hidden []string, noted Reading,
 ) payouts.Reader {

@@ -295,7 +295,7 @@ func (loaded Loaded) WithheldEventFiles(e procedure.Event, hidden []string) []st
 	return e.Files
 }
 
-// withheldFiles returns the result of withheldEventFiles for the events that have any of files.
+// withheldFiles returns the result of WithheldEventFiles for the events that have any of files.
 func (s *Service) withheldFiles(
 	ctx context.Context, loaded Loaded, hidden []string, files ...record.Attachment,
 ) (ids []string, err error) {

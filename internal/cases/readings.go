@@ -56,7 +56,7 @@ func newReading(ctx context.Context, kase record.Case, private map[string][]stri
 
 // Reading returns what notes the case's private values for the request of ctx.
 func (loaded Loaded) Reading(ctx context.Context) Reading {
-	private, _ := loaded.Proc.Private() // a layout that cannot be read fails hiddenFields
+	private, _ := loaded.Proc.Private() // a layout that cannot be read fails HiddenFields
 	return newReading(ctx, loaded.Case, private)
 }
 

@@ -192,7 +192,7 @@ func (loaded Loaded) MaskNames(found []procedure.Finding, stored json.RawMessage
 	return found
 }
 
-// maskRefusal is maskNames for the refusal of a form that was checked with another person's rights.
+// maskRefusal is MaskNames for the refusal of a form that was checked with another person's rights.
 func (s *Service) maskRefusal(ctx context.Context, loaded Loaded, refusal error) error {
 	no := procedure.AsError(refusal)
 	if no == nil || len(loaded.Withheld.Names) == 0 {

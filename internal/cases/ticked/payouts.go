@@ -155,7 +155,7 @@ func explainAccountEntry(loaded cases.Loaded, t record.Task) string {
 }
 
 // findPayoutObstacle returns why the due payment of a task must not be made from a list, or "". singly is what
-// explainSingly says of the task.
+// ExplainSingly says of the task.
 func findPayoutObstacle(c record.Case, t record.Task, payment money.Payment, singly string) string {
 	found := payment.Doubts()
 	if t.ReturnedAt != nil {

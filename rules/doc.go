@@ -13,28 +13,13 @@
 // returns that rule for the id "cc278.special", and [Judge] applies it to the [Totals] of the vote. By heads, 158 votes
 // in favour pass and 157 do not. The same two tests must also hold by floor area.
 //
-// # Files
+// Begin with [Ratio], which tells "more than half" from "at least half", and with [Pack], [Figure] and [Load]. Then
+// read only the subject that you need:
+//   - Votes on renovations: [ConsentRule] and [Judge].
+//   - Elections: [Election] and [CountSheet].
+//   - Task lists: [Match].
+//   - Purchases: [ChooseChannel] and [Scoring].
 //
-// Begin with ratio.go. It has [Ratio], which tells "more than half" from "at least half". Then read pack.go, which has
-// [Pack], [Figure] and [Load]. The other files are grouped by subject, so read only the group that you need.
-//   - Rule packs: pack_province.go and pack_district.go apply a province's and a district's own figures, and
-//     pack_relations.go checks that figures fit together. pack_sources.go finds the document to cite, and pack_file.go
-//     exports and imports a district's figures. The packs themselves are JSON files in the folder data.
-//   - Votes on renovations: consent_rule.go has [ConsentRule], and consent_named.go the built-in rules.
-//     consent_count.go counts, consent_judge.go judges, and consent_forecast.go predicts. The other consent_*.go have
-//     the totals, the quorum, and a rule in plain words. petition.go judges a proposal that owners have signed.
-//   - Elections: election.go has [Election], election_sheet.go the [CountSheet], and election_count.go computes the
-//     result. The other election_*.go have its parts, such as seating and second ballots. party.go counts a Party
-//     election, recall.go a recall, and meeting.go a residents' meeting.
-//   - Task lists: lists.go loads them, and match.go has [Match]. keywords.go derives the words that it looks for.
-//     match_near.go and match_words.go also find items that are only similar.
-//   - Purchases: purchase_channel.go has [ChooseChannel], and purchase_score.go ranks the offers. The other
-//     purchase*.go have the limits and the checks of committees, score sheets, low prices and contracts. grant.go
-//     divides a budget among proposals.
-//   - Shared: money.go and area.go parse what people type, and errors.go has [Error] and its codes.
-//
-// # Packages below this folder
-//
-// Package identity decides whether two people, homes or organisations are the same. Package pattern has regular
-// expressions that pass quickly over a text that cannot match.
+// Package identity below this one decides whether two people, homes or organisations are the same. Package pattern has
+// regular expressions that pass quickly over a text that cannot match.
 package rules

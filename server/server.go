@@ -1,6 +1,6 @@
 // Package server is the HTTP server: it registers the routes and pages of modules behind one guard (session, policy,
 // idempotency key, strict body), and serves the OpenAPI document, the live stream, the health probes and the console.
-// The handlers are in the packages below it and in features.
+// The handlers are in the packages below it.
 package server
 
 import (

@@ -1,26 +1,12 @@
 // Package workflows lists the workflows of the built-in procedures. Each family of procedures has its own package, with
 // its scripts, transcripts and histories:
 //
-//	admissions  admission.go           社区工作准入
-//	            refusal.go             a community refuses work
-//	            revision.go            the list of community work is revised
-//	polls       consent.go             改造事项表决
-//	            convention.go          居民公约修订
-//	elections   election.go            居民委员会换届选举
-//	            party.go               社区党组织换届选举
-//	            election_programme.go  both elections, in several communities
-//	            election_ruling.go     complaints, annulments and postponements
-//	            recall.go              members are recalled
-//	            departure.go           a member leaves
-//	            byelection.go          vacant seats are filled
-//	purchases   purchase.go            政府购买服务
-//	            purchase_small.go      small purchases
-//	            purchase_remedies.go   suppliers' inquiries, challenges and complaints
-//	            grant.go               community grants
-//	            grant_project.go       one project of a grant
+//	admissions  社区工作准入, a community's refusal of work, and the revision of the list of work
+//	polls       改造事项表决 and 居民公约修订
+//	elections   居民委员会换届选举, 社区党组织换届选举, their programmes and rulings, recalls, departures and by-elections
+//	purchases   政府购买服务, small purchases, suppliers' remedies, and grants with their projects
 //
-// The files beside a workflow have its longer parts, what follows from its corrections, and the paths of earlier
-// releases. The other packages serve all families:
+// Begin with admissions, the smallest family. The other packages serve all families:
 //
 //	caserun       the verbs that workflows are written with, and the runtime below them
 //	interpreter   the workflow of every procedure that a district defines

@@ -1,4 +1,3 @@
-// Package admissions is what the admission's procedure tells the feature that prints its documents. It holds no law.
 package admissions
 
 import (

@@ -1,8 +1,3 @@
-// Package elections is the interface between the procedures of elections and the elections feature, which is the
-// server code for voter lists, vote counting and printed documents. It declares the Hooks through which the feature
-// asks a procedure about its cases, and the types that they exchange. It imports no procedure kind, so the feature
-// does not depend on the law of any. Names of people stay in the database, and reach neither Temporal nor its
-// histories.
 package elections
 
 import (

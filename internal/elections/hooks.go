@@ -9,7 +9,7 @@ import (
 	"gongzhi/rules"
 )
 
-// Hooks are the functions through which the elections feature (the server code for voter lists, counting and
+// Hooks are the functions through which the elections module (the server code for voter lists, counting and
 // documents) reads the cases of one procedure. A nil function means that the procedure has no such thing. In all of
 // them, form is the case's current form as JSON, figures are the legal periods and limits that applied when it was
 // filed, and number is its case number.

@@ -2,7 +2,7 @@ package elections
 
 import "gongzhi/internal/procedure"
 
-// The ways in which version 1 of an election's steps differs from the current one, as far as the elections feature
+// The ways in which version 1 of an election's steps differs from the current one, as far as the elections module
 // must handle them. A case keeps the version under which it was filed.
 const (
 	// ObjectorEnrolledByHand: upholding an objection does not put the person back on the roll, which the client does.

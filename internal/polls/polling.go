@@ -1,6 +1,3 @@
-// Package polls is the interface between the procedures that hold votes and the polls feature, which is the server
-// code for voter lists, ballots and counting. It imports no procedure kind, so the feature does not depend on the law
-// of any.
 package polls
 
 import (
@@ -12,7 +9,7 @@ import (
 	"gongzhi/internal/procedure/voting"
 )
 
-// The names of the organiser's stages that the polls feature refers to.
+// The names of the organiser's stages that the polls module refers to.
 const (
 	RollObjectionsStage = "roll-objections" // 复核异议
 	SchemeStage         = "scheme"          // 方案
@@ -33,7 +30,7 @@ const Dispute procedure.Answer = "dispute"
 // OnUpheldObjection is the precondition that every objection to the result is answered, and at least one is upheld.
 const OnUpheldObjection procedure.Precondition = "upheld-objection"
 
-// Hooks are the functions through which the polls feature previews the notices of a procedure's votes, in the same
+// Hooks are the functions through which the polls module previews the notices of a procedure's votes, in the same
 // words as the workflow will publish them. All are nil for a procedure that offers no preview.
 type Hooks struct {
 	// Paper returns the notice that the next answer to a stage publishes, and that answer. The notice is nil if there

@@ -10,7 +10,7 @@ import (
 // This file reads from a vote's stored events what its public notices have published. The roll is the list of who may
 // vote.
 
-// The codes of the notices that the polls feature reads (procedure.Posted.What).
+// The codes of the notices that the polls module reads (procedure.Posted.What).
 const (
 	NoticeRoll        = "roll"        // 清册公示
 	NoticeFrozen      = "frozen"      // 清册已确定

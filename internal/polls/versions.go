@@ -32,7 +32,7 @@ const (
 	WholeStreetIsNamed procedure.Difference = "the whole street is named"
 )
 
-// Versions are the earlier versions of a vote's steps, as far as the polls feature must handle them.
+// Versions are the earlier versions of a vote's steps, as far as the polls module must handle them.
 var Versions = procedure.Versions{
 	{CodeIsEnough},
 	{

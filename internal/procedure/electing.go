@@ -7,7 +7,7 @@ import (
 )
 
 // This file has the little that the shared code needs to know about elections (选举). The interfaces that only the
-// elections feature uses are in internal/elections.
+// elections module uses are in internal/elections.
 
 // Elections is the board of a procedure that elects people: see Procedure.Board.
 const Elections = "elections"

@@ -1,7 +1,3 @@
-// Package purchases is the interface between the procedures of purchases and grants and the purchases feature, which
-// is the server code for suppliers' offers, contracts and printed documents. It declares what they ask of each other
-// (Hooks and Reads), and the types that they exchange. It imports no procedure kind, so the feature does not depend
-// on the law of any.
 package purchases
 
 import (
@@ -15,7 +11,7 @@ import (
 	"gongzhi/rules/identity"
 )
 
-// Hooks are the functions through which the purchases feature asks a procedure about its cases. The catalogue has
+// Hooks are the functions through which the purchases module asks a procedure about its cases. The catalogue has
 // them for each procedure of the feature. A nil function means that the procedure has no such thing. None of them
 // writes or checks access.
 type Hooks struct {

@@ -1,6 +1,6 @@
 // Package store persists cases and units in SQLite or PostgreSQL, and holds the migrations of all tables. The stores
-// below it and those of the features (internal/*/store) are built on it, and write the outbox
-// and the audit log in their own transactions. Package stores joins those of the core. Only store packages use GORM.
+// below it and those of the families (internal/*/store) are built on it, and write the outbox and the audit log in
+// their own transactions. Package stores joins those of the core. Only store packages use GORM.
 //
 // A case is a log of events (事件), hash-chained per case. What screens show are projections, updated in the
 // transaction that appends the events; [Store.Rebuild] recomputes them.

@@ -105,25 +105,8 @@
 // notice of the new list for one that it has published already. The call has no effect in a first pass, and does not
 // keep later answers from being reused.
 //
-// # Files
+// # Where to begin
 //
-// Begin with case.go, which has Case, Open and Decide. Then read ask.go, which runs one round of a stage, and
-// section.go, which has Repeatable.
-//   - Stages and tasks: options.go has the options of Decide, chain.go has Chain, seat.go finds the holders, and
-//     task.go has their tasks. quorum.go counts the votes of a stage.
-//   - Lanes: lane.go, parallel.go and unit_lanes.go.
-//   - Other verbs: notice.go, objection.go, placement.go, order.go, wait.go, activity.go, read.go, list.go and
-//     execution.go. groups.go declares the groups of verbs.
-//   - Deadlines: clock*.go, limit.go, overdue.go, recalendar.go, watch.go and workday.go. happened.go and real_days.go
-//     count from the real day of a step that was entered late.
-//   - Changes to a running case: correction.go, amendment.go and migrate.go.
-//   - Linked and joined cases: links.go and join.go.
-//   - The end of a case: end.go, withdrawal.go, cleanup.go and gone.go.
-//   - Users' commands: handle*.go apply them, and snapshot.go supplies the state on which they are checked.
-//   - State and events: state.go has what the lanes share, record.go stores the events, and search.go updates
-//     Temporal's search attributes.
-//   - The journal: driver*.go talk to Temporal, and turn each input into a [Move]. journal.go stores the moves, and
-//     player.go, script.go and signals.go feed them to the case.
-//   - Long cases: rollover*.go and checkpoint.go save a case, so that it can continue in a new Temporal run.
-//   - For the interpreter of definitions: control*.go.
+// Begin with [Case], [Open] and [Case.Decide], and then read [Case.Repeatable]. Below the verbs, each input from
+// Temporal becomes a [Move], which the journal stores and the case then plays.
 package caserun

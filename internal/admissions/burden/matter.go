@@ -1,8 +1,7 @@
 // Package burden computes the burden ledger (减负台账): how much work the departments have given to each community
 // through admissions, and whether they have paid for it. A "matter" is the work of one admission.
 //
-// read.go reads a matter from its stored case, with amounts.go and payments.go for its money. share.go says what it
-// adds for one community, and ledger.go sums that up. Notes states the same rules for the reader.
+// Begin with [Ledger], which sums up what each matter adds for a community. Notes states the same rules for the reader.
 package burden
 
 import (

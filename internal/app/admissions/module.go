@@ -1,5 +1,6 @@
-// Package admissions adds the documents that the admission office sends, the joint meeting's sheet and the burden
-// ledger (减负台账). The procedure itself needs no feature.
+// Package admissions is the module of admissions (社区工作准入): it joins the documents and the burden ledger below
+// internal/admissions with the routes of server/admissions. The procedures also run without it. Package
+// internal/admissions describes the family's layout.
 package admissions
 
 import (

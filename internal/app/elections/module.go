@@ -1,5 +1,5 @@
-// Package elections is the module of elections (换届选举): it joins the count, the voters' rolls, the store and
-// the HTTP handlers.
+// Package elections is the module of elections (换届选举): it joins the packages below internal/elections with
+// activities/elections and the routes of server/elections. Package internal/elections describes the family's layout.
 package elections
 
 import (

@@ -1,5 +1,5 @@
-// Package polls is the module of polls (表决): it joins the ballot logic, the store and the HTTP handlers, and runs
-// the background work.
+// Package polls is the module of polls (表决): it joins the packages below internal/polls with activities/polls and the
+// routes of server/polls, and runs the background work. Package internal/polls describes the family's layout.
 package polls
 
 import (

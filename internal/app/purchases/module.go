@@ -1,5 +1,5 @@
-// Package purchases is the module of purchases (政府购买服务): it joins sealed bidding, the contract register, the
-// store and the HTTP handlers.
+// Package purchases is the module of purchases (政府购买服务): it joins the packages below internal/purchases with the
+// routes of server/purchases. Package internal/purchases describes the family's layout.
 package purchases
 
 import (

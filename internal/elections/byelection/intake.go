@@ -28,7 +28,7 @@ func Intake(r elections.Reads) hook.Intake {
 	return all
 }
 
-// Hooks returns the functions with which the elections feature reads the form and state of a by-election.
+// Hooks returns the functions with which the elections module reads the form and state of a by-election.
 func Hooks(r elections.Reads) elections.Hooks {
 	i := newIntake(r)
 	hooks := i.Hooks()

@@ -38,7 +38,7 @@ func Intake(r elections.Reads) hook.Intake {
 	}
 }
 
-// Hooks returns the functions with which the elections feature reads a departure's member, meeting and
+// Hooks returns the functions with which the elections module reads a departure's member, meeting and
 // remaining members.
 func Hooks(r elections.Reads) elections.Hooks {
 	return elections.Hooks{Leaves: findLeaver, Meetings: listMeetings, MembersLeft: intake{r}.membersLeft}

@@ -41,7 +41,7 @@ func (i Shared) approvalForm() []string {
 }
 
 // brief returns the nominees to the stages that decide on them, what was decided about polling stations to the stages
-// of a poll, and the result of the ballots to those that follow a count. The elections feature adds what only its own
+// of a poll, and the result of the ballots to those that follow a count. The elections module adds what only its own
 // tables have: the objections to the roll, and the count that awaits its witness.
 func (i Shared) brief(ctx context.Context, in hook.Briefing) (b hook.Brief, err error) {
 	f, err := i.parse(in.Form)

@@ -28,7 +28,7 @@ func newIntake(r elections.Reads) intake {
 	return intake{Shared{Reads: r, parse: Parse, partial: false}}
 }
 
-// Hooks returns the functions with which the elections feature reads the form, state and rules of an election.
+// Hooks returns the functions with which the elections module reads the form, state and rules of an election.
 func Hooks(r elections.Reads) elections.Hooks {
 	hooks := newIntake(r).Hooks()
 	hooks.Reported = reportFigures

@@ -12,7 +12,7 @@ import (
 	"gongzhi/rules/identity/strokes"
 )
 
-// Hooks returns the functions with which the elections feature reads the records of Party elections.
+// Hooks returns the functions with which the elections module reads the records of Party elections.
 func Hooks(r elections.Reads) elections.Hooks {
 	return elections.Hooks{
 		PartyRecord: buildRecord,

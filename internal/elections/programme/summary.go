@@ -22,7 +22,7 @@ import (
 // committee.
 type summaries struct{ elections.Reads }
 
-// Hooks returns the functions with which the elections feature sums up a programme, and finds whom a community's
+// Hooks returns the functions with which the elections module sums up a programme, and finds whom a community's
 // posts should go to.
 func Hooks(r elections.Reads) elections.Hooks {
 	s := summaries{r}

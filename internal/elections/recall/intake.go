@@ -50,7 +50,7 @@ func Intake(r elections.Reads) hook.Intake {
 	}
 }
 
-// Hooks returns the functions with which the elections feature reads a recall's ballot, hours, documents and
+// Hooks returns the functions with which the elections module reads a recall's ballot, hours, documents and
 // remaining members.
 func Hooks(r elections.Reads) elections.Hooks {
 	return elections.Hooks{

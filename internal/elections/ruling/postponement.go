@@ -163,7 +163,7 @@ func PostponementIntake(r elections.Reads) hook.Intake {
 	}
 }
 
-// PostponementHooks returns the function with which the elections feature finds the elections that a
+// PostponementHooks returns the function with which the elections module finds the elections that a
 // postponement moves.
 func PostponementHooks(r elections.Reads) elections.Hooks {
 	return elections.Hooks{Moves: postponer{r}.listMoves}

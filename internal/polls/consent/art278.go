@@ -34,7 +34,7 @@ func (f Form) warnOfLowerMajority() (out procedure.Findings) {
 }
 
 // brief tells the organiser of a residents' vote that has passed that the works may also need the owners' decision,
-// and offers the filing of that vote. Once it is filed, brief reports on it instead. The polls feature adds the result.
+// and offers the filing of that vote. Once it is filed, brief reports on it instead. The polls module adds the result.
 func (i intake) brief(ctx context.Context, in hook.Briefing) (b hook.Brief, _ error) {
 	if in.Stage != Meeting.Name && in.Stage != Permit.Name {
 		return b, nil

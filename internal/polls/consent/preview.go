@@ -11,7 +11,7 @@ import (
 	"gongzhi/internal/procedure/voting"
 )
 
-// Hooks returns the functions with which the polls feature previews a vote's notices and periods.
+// Hooks returns the functions with which the polls module previews a vote's notices and periods.
 func Hooks(r polls.Reads) polls.Hooks {
 	i := intake{r}
 	return polls.Hooks{Paper: i.PreviewNotice, Schedule: i.Schedule, KeepsRollDisplay: keepsRollDisplay}

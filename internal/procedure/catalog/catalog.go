@@ -28,8 +28,7 @@ import (
 	"gongzhi/internal/slicex"
 )
 
-// The names of the features (see the folder features). A feature is a set of procedures with its own tables, routes
-// and pages.
+// The names of the features. A feature is a family of procedures with its own tables, routes and pages.
 const (
 	Polls     = "polls"
 	Elections = "elections"
@@ -77,12 +76,12 @@ func entries(r Reads) []entry {
 	}
 }
 
-// PollHooks returns the hooks that the polls feature calls, by kind.
+// PollHooks returns the hooks that the polls module calls, by kind.
 func PollHooks(r Reads) map[procedure.Kind]polls.Hooks {
 	return map[procedure.Kind]polls.Hooks{consent.Kind: consent.Hooks(r)}
 }
 
-// ElectionHooks returns the hooks that the elections feature calls, by kind.
+// ElectionHooks returns the hooks that the elections module calls, by kind.
 func ElectionHooks(r Reads) map[procedure.Kind]elections.Hooks {
 	return map[procedure.Kind]elections.Hooks{
 		party.Kind:             party.Hooks(r), // it runs without the feature, which only prints its documents
@@ -95,7 +94,7 @@ func ElectionHooks(r Reads) map[procedure.Kind]elections.Hooks {
 	}
 }
 
-// PurchaseHooks returns the hooks that the purchases feature calls, by kind.
+// PurchaseHooks returns the hooks that the purchases module calls, by kind.
 func PurchaseHooks(r Reads) map[procedure.Kind]purchases.Hooks {
 	return map[procedure.Kind]purchases.Hooks{
 		small.Kind:         small.Hooks(r),

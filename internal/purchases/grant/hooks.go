@@ -2,7 +2,7 @@ package grant
 
 import "gongzhi/internal/purchases"
 
-// Hooks returns the functions with which the purchases feature reads a call's proposals, review, open
+// Hooks returns the functions with which the purchases module reads a call's proposals, review, open
 // data and documents.
 func Hooks(r purchases.Reads) purchases.Hooks {
 	i := intake{r}

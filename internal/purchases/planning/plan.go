@@ -1,5 +1,4 @@
-// Package planning computes the legal days of a purchase from the day of its notice: see MakePlan. steps.go declares
-// the steps and the periods between them, and channel.go has what each procurement method calls them.
+// Package planning computes the legal days of a purchase from the day of its notice. Begin with [MakePlan].
 package planning
 
 import (

@@ -2,7 +2,7 @@ package purchase
 
 import "gongzhi/internal/purchases"
 
-// Hooks returns the functions with which the purchases feature reads a purchase's offers, contract,
+// Hooks returns the functions with which the purchases module reads a purchase's offers, contract,
 // notices and documents.
 func Hooks(r purchases.Reads) purchases.Hooks {
 	i := intake{r}

@@ -2,7 +2,7 @@ package small
 
 import "gongzhi/internal/purchases"
 
-// Hooks returns the functions with which the purchases feature reads a small purchase's contract, tier,
+// Hooks returns the functions with which the purchases module reads a small purchase's contract, tier,
 // voucher and notices.
 func Hooks(r purchases.Reads) purchases.Hooks {
 	i := intake{r}

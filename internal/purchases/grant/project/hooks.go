@@ -2,7 +2,7 @@ package project
 
 import "gongzhi/internal/purchases"
 
-// Hooks returns the functions with which the purchases feature reads a funded project's agreement,
+// Hooks returns the functions with which the purchases module reads a funded project's agreement,
 // payments and documents.
 func Hooks(r purchases.Reads) purchases.Hooks {
 	i := intake{r}

@@ -31,7 +31,7 @@ type (
 	// tally is the result of CountPoll.
 	tally struct {
 		Passed bool   `json:"passed"`
-		Why    string `json:"why"`
+		Why    string `json:"why,omitempty"`
 	}
 	// opening is the input of CountBallot.
 	opening struct {
@@ -41,8 +41,8 @@ type (
 	// judged is the result of CountBallot.
 	judged struct {
 		procedure.Counted
-		Unvetted int  `json:"unvetted"`
-		Changed  bool `json:"changed"`
+		Unvetted int  `json:"unvetted,omitempty"`
+		Changed  bool `json:"changed,omitempty"`
 	}
 )
 

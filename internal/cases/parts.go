@@ -79,7 +79,8 @@ func (loaded Loaded) InvoiceClaim() invoices.Claim {
 	return invoices.Claim{Proc: loaded.Proc, Case: loaded.Case, Tasks: loaded.Tasks}
 }
 
-// Preparations returns the service that keeps what assistants have drafted.
+// Preparations returns the service that keeps what assistants have drafted. It knows the Extensions that are set by
+// then.
 func (s *Service) Preparations() preparations.Service {
 	service := preparations.Service{
 		Access: s.Access,

@@ -43,7 +43,7 @@ func (s *Service) Preparation(ctx context.Context, id string) (*preparations.Pre
 }
 
 // PreparationDesk lists the preparations that the user wrote or can submit, unless obsolete, and the tasks that the
-// user can prepare. The results of a meeting are listed on its sheet instead.
+// user can prepare. The results of a meeting are listed on its agenda instead.
 func (s *Service) PreparationDesk(ctx context.Context) (*PreparationDesk, error) {
 	list, err := s.Preparations().Readable(ctx)
 	if err != nil {

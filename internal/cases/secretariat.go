@@ -21,7 +21,7 @@ type Secretariat struct {
 	Role procedure.Role
 	// Stage is the stage that the meeting answers.
 	Stage string
-	// Meeting is the meeting's name, and Page the console's page of its sheet.
+	// Meeting is the meeting's name, and Page the console's page of its agenda.
 	Meeting, Page string
 	// Attendants are the other roles that may read the minutes. Auditors and supervisors may too.
 	Attendants []procedure.Role

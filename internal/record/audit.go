@@ -33,7 +33,7 @@ const (
 	AuditReading      AuditKind = "reading"      // somebody has seen private fields or attachments
 	AuditExport       AuditKind = "export"       // data has left as an archive or a workbook
 	AuditDefinition   AuditKind = "definition"   // a procedure that the district writes as data
-	AuditIndicators   AuditKind = "indicators"   // the indicator sheet of a district
+	AuditIndicators   AuditKind = "indicators"   // the scorecard of a district
 	AuditRegister     AuditKind = "register"     // an import into a register, or its withdrawal
 	AuditFeedback     AuditKind = "feedback"     // a complaint or suggestion
 	AuditIntervention AuditKind = "intervention" // an operator has ended a case or sent it back

@@ -13,13 +13,13 @@ import (
 	"gongzhi/server/rest"
 )
 
-// The joint meeting has one sheet. The admission office prints the agenda from it and enters the results, and the
+// The joint meeting has one agenda. The admission office prints it and enters the results, and the
 // convenor confirms them. Package cases checks and records each case alone.
 
-// pastMeetingDays is how many days back the sheet lists the meetings that have been held.
+// pastMeetingDays is how many days back the agenda lists the meetings that have been held.
 const pastMeetingDays = 92
 
-// MeetingSheet is the sheet of the joint meeting.
+// MeetingSheet is the agenda of the joint meeting.
 type MeetingSheet struct {
 	Items      []MeetingItem `json:"items" doc:"the applications, by number"`
 	Days       []string      `json:"days" doc:"the days of the last three months, or from the given day on, on which applications were decided or put off, the latest first"`
@@ -88,7 +88,7 @@ func (s *Service) getMeeting(ctx context.Context, query *meetingQuery) (*rest.Re
 	return rest.Answer(sheet), nil
 }
 
-// addItem adds an application to the sheet if the user may see it there and, given a day, it has a result of that day.
+// addItem adds an application to the agenda if the user may see it there and, given a day, it has a result of that day.
 func (s *Service) addItem(ctx context.Context, sheet *MeetingSheet, number, day string) error {
 	item, err := s.loadItem(ctx, number, day)
 	switch {

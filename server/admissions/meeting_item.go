@@ -15,7 +15,7 @@ import (
 	"gongzhi/internal/record"
 )
 
-// MeetingItem is an application on the sheet of the joint meeting.
+// MeetingItem is an application on the agenda of the joint meeting.
 type MeetingItem struct {
 	Number      string               `json:"number" doc:"the number of the case"`
 	Title       string               `json:"title" doc:"the title of the work"`
@@ -62,7 +62,7 @@ func (item MeetingItem) hasResultOf(day string) bool {
 	return isEntered || isDeferred || (item.Result != nil && item.Result.Day == day)
 }
 
-// loadItem returns an application for the sheet, or nil if the user has no part in its meeting. On the sheet
+// loadItem returns an application for the agenda, or nil if the user has no part in its meeting. On the agenda
 // of a past meeting, it has that meeting's result even while it is being heard or decided again.
 func (s *Service) loadItem(ctx context.Context, number, day string) (*MeetingItem, error) {
 	c, err := s.meetings().ReadForAgenda(ctx, number)

@@ -1,4 +1,4 @@
-// Package admissions serves the burden ledger (减负台账), the joint meeting's sheet and the public check of a refusal's
+// Package admissions serves the burden ledger (减负台账), the joint meeting's agenda and the public check of a refusal's
 // receipt. It also shows the meeting what the communities of an application already carry. Package burden has the rules
 // of counting.
 package admissions

@@ -17,11 +17,9 @@ import (
 // their present values, so a case has one current amount. Before the execution phase, a change can only withdraw the
 // application.
 
-// The names of two flags that are stored among the values of a Walk. No field can have these names.
-const (
-	ExecutingFlag = "@executing" // the walk has passed a phase, in a definition that takes changes
-	ChangingFlag  = "@changing"  // the checker's walk has begun at a stage that is Anytime
-)
+// ExecutingFlag is stored among the values of a Walk that has passed a phase, in a definition that takes changes. No
+// field can have this name.
+const ExecutingFlag = "@executing"
 
 // changedAnswer is the code of an answer which says that the fields of its stage have changed.
 const changedAnswer procedure.Answer = "changed"

@@ -222,9 +222,9 @@ func (r *FormReader) loadCasesOf(ctx context.Context, number string) ([]claims.P
 
 // listNumbers returns, sorted, the identity number in a field and those in the tables that list its holder,
 // such as his household.
-func (d *Definition) listNumbers(field string, values Values) []string {
+func (p *Published) listNumbers(field string, values Values) []string {
 	numbers := []string{values.Get(field).Is}
-	for _, table := range d.Form {
+	for _, table := range p.Definition.Form {
 		for _, column := range table.Columns {
 			if table.Lists == field && column.Type == procedure.FieldID {
 				numbers = append(numbers, slicex.Map(values.Get(table.Name).Rows, func(row Values) string {
@@ -270,7 +270,7 @@ func (r *FormReader) collectPersons(ctx context.Context) ([]claims.PersonSeen, e
 		if f.Type != procedure.FieldID || (f.At != r.who.Stage && (f.At != "" || !s.Corrects) && !s.Rewrites(f.Name)) {
 			continue
 		}
-		_, err := loadCasesOfAll(ctx, r.Definition.listNumbers(f.Name, r.Values), r.loadCasesOf)
+		_, err := loadCasesOfAll(ctx, r.listNumbers(f.Name, r.Values), r.loadCasesOf)
 		if err != nil && !errors.Is(err, errNoPersons) {
 			return nil, err
 		}
@@ -282,7 +282,7 @@ func (r *FormReader) collectPersons(ctx context.Context) ([]claims.PersonSeen, e
 // the person and the choices, the result is at most stored, because the cases that were filed later have already
 // counted this one. An entry that a correction checks again then keeps stored, as its form does.
 func (r *FormReader) countCases(ctx context.Context, f Field, stored json.RawMessage) (computedValue, error) {
-	all, err := loadCasesOfAll(ctx, r.Definition.listNumbers(f.Computed.Of[0], r.Values), r.loadCasesOf)
+	all, err := loadCasesOfAll(ctx, r.listNumbers(f.Computed.Of[0], r.Values), r.loadCasesOf)
 	if err != nil {
 		return computedValue{}, err
 	}
@@ -292,10 +292,10 @@ func (r *FormReader) countCases(ctx context.Context, f Field, stored json.RawMes
 		return isCorrected || c.Number == r.who.Case
 	})
 
-	n := int64(len(r.Definition.selectCountedCases(f, r.Values, cmp.Or(own, &claims.PersonCase{}).Number, all)))
+	n := int64(len(r.selectCountedCases(f, r.Values, cmp.Or(own, &claims.PersonCase{}).Number, all)))
 	was, _ := f.parseValue(stored)
 	switch {
-	case own == nil || was.Is == "" || !r.Definition.hasSamePersonAndChoices(f, r.Values, own.Forms[0], true):
+	case own == nil || was.Is == "" || !r.hasSamePersonAndChoices(f, r.Values, own.Forms[0], true):
 	case procedure.IsPast(ctx):
 		n = was.Number()
 	default:
@@ -307,7 +307,7 @@ func (r *FormReader) countCases(ctx context.Context, f Field, stored json.RawMes
 
 // selectCountedCases returns those of a person's cases that the field f counts: filed within its period, with the same
 // choices, and not the case with the number own.
-func (d *Definition) selectCountedCases(
+func (p *Published) selectCountedCases(
 	f Field, values Values, own string, all []claims.PersonCase,
 ) []claims.PersonCase {
 	filed, c := solver.DayOf(values.Get(FiledOn).Number()), f.Computed
@@ -318,7 +318,7 @@ func (d *Definition) selectCountedCases(
 				!(filed.Before(c.Period.ToGap().AddTo(day)) && day.Before(c.Period.ToGap().AddTo(filed))))
 		return other.Number == own || apart ||
 			!slices.ContainsFunc(other.Forms, func(form json.RawMessage) bool {
-				return d.hasSamePersonAndChoices(f, values, form, false)
+				return p.hasSamePersonAndChoices(f, values, form, false)
 			})
 	})
 }
@@ -326,9 +326,9 @@ func (d *Definition) selectCountedCases(
 // hasSamePersonAndChoices reports whether the stored form raw equals values in the fields by which f counts cases.
 // Unless exactly is set, a value that one side lacks counts as equal (an earlier version may not have asked), as does a
 // choice no longer offered, and two households need only have a member in common.
-func (d *Definition) hasSamePersonAndChoices(f Field, values Values, raw json.RawMessage, exactly bool) bool {
-	stored := d.parseStoredForm(raw)
-	own, others := d.listNumbers(f.Computed.Of[0], values), d.listNumbers(f.Computed.Of[0], stored)
+func (p *Published) hasSamePersonAndChoices(f Field, values Values, raw json.RawMessage, exactly bool) bool {
+	stored := p.Definition.parseStoredForm(raw)
+	own, others := p.listNumbers(f.Computed.Of[0], values), p.listNumbers(f.Computed.Of[0], stored)
 	overlap := len(own) == 0 || len(others) == 0 ||
 		slices.ContainsFunc(own, func(number string) bool { return slices.Contains(others, number) })
 	if !overlap || (exactly && !slices.Equal(own, others)) {
@@ -336,7 +336,7 @@ func (d *Definition) hasSamePersonAndChoices(f Field, values Values, raw json.Ra
 	}
 	return !slices.ContainsFunc(f.Computed.Of[1:], func(name string) bool {
 		ours, theirs := values.Get(name).Is, stored.Get(name).Is
-		open := ours == "" || theirs == "" || d.Field(name).findChoice(theirs) == nil
+		open := ours == "" || theirs == "" || p.Definition.Field(name).findChoice(theirs) == nil
 		return theirs != ours && (exactly || !open)
 	})
 }
@@ -372,11 +372,11 @@ func (p *Published) CountedCases(
 		if !f.ForStaff() {
 			continue
 		}
-		found, err := loadCasesOfAll(ctx, d.listNumbers(f.Computed.Of[0], values), load)
+		found, err := loadCasesOfAll(ctx, p.listNumbers(f.Computed.Of[0], values), load)
 		if err != nil {
 			return nil, err
 		}
-		all = appendNewCases(all, d.selectCountedCases(f, values, number, found))
+		all = appendNewCases(all, p.selectCountedCases(f, values, number, found))
 	}
 
 	return all, nil

@@ -101,7 +101,7 @@ func (d *Definition) MayRound(f Field) bool {
 	return f.Op() == OpQuotient || (f.Op() == OpProduct && places > f.decimals())
 }
 
-// addComputedHints sets the layout hints "computed" (each computed field's description) and "counts" (CountsCases), if
+// addComputedHints sets the layout hints "computed" (each computed field's description) and "counts" (countsCases), if
 // a field is computed.
 func (d *Definition) addComputedHints(hints map[string]any) {
 	how := slicex.Index(d.computedFields(), func(name string) (string, string) {

@@ -19,7 +19,7 @@ import (
 
 // correctionRules returns the rules for correcting the cases of this version.
 func (i FormIntake) correctionRules() procedure.CorrectionRules {
-	rules := procedure.CorrectionRules{Trace: i.traceCorrection, StagesForAmount: i.Definition.stagesForAmount}
+	rules := procedure.CorrectionRules{Trace: i.traceCorrection, StagesForAmount: i.stagesForAmount}
 	rules.Finals = i.Definition.finalReports()
 	for _, f := range i.Definition.formMembers() {
 		isOther := func(column Field) bool {
@@ -35,7 +35,7 @@ func (i FormIntake) correctionRules() procedure.CorrectionRules {
 			rules.Finals = append(rules.Finals, finalConsent(f.Shared))
 		}
 		if f.Lists != "" {
-			rules.Names = append(rules.Names, i.Definition.listedPersonPaths(f)...)
+			rules.Names = append(rules.Names, i.listedPersonPaths(f)...)
 		}
 	}
 	return rules
@@ -57,8 +57,8 @@ func finalConsent(checkbox string) procedure.Final {
 
 // listedPersonPaths returns the paths of the name and the identity number of the person whom a table lists: in the
 // form, and in its rows.
-func (d *Definition) listedPersonPaths(table Field) []string {
-	paths := withNameField(d.Form, table.Lists)
+func (i FormIntake) listedPersonPaths(table Field) []string {
+	paths := withNameField(i.Definition.Form, table.Lists)
 	for _, column := range table.Columns {
 		if column.Type == procedure.FieldID {
 			inTable := func(name string) string { return table.Name + "." + name }
@@ -274,7 +274,8 @@ func (tr *tracer) readValues(ctx context.Context, fields []Field, object map[str
 
 // valuesAt returns the values that a line reads for one unit and period, with the totals of the lists that lie before
 // it. known has the unit, the period and the answers.
-func (d *Definition) valuesAt(form storedForm, line string, known Values) Values {
+func (tr *tracer) valuesAt(form storedForm, line string, known Values) Values {
+	d := tr.Definition
 	values, here := slices.Clone(form.values), d.SetAt(line, known)
 	for _, f := range d.Form {
 		if !d.IsPerSet(f) {

@@ -27,7 +27,7 @@ func (n Notice) Draft(name, signer string, values Values) procedure.Posted {
 func (tr *tracer) redraftNotices(ctx context.Context) (all []procedure.Redrafted, err error) {
 	d := tr.Definition
 	readAll := func() ([]procedure.Event, error) { return tr.Was, nil }
-	board, err := hook.NewNoticeBoard(hook.Intake{MarkNotices: d.markNotices}, tr.Was, readAll)
+	board, err := hook.NewNoticeBoard(hook.Intake{MarkNotices: tr.markNotices}, tr.Was, readAll)
 	if err != nil {
 		return nil, err
 	}
@@ -42,7 +42,7 @@ func (tr *tracer) redraftNotices(ctx context.Context) (all []procedure.Redrafted
 			return nil, err
 		}
 		write := func(form storedForm, known Values) string {
-			draft := l.Show.Draft(l.Name, "", d.valuesAt(form, l.Name, known))
+			draft := l.Show.Draft(l.Name, "", tr.valuesAt(form, l.Name, known))
 			return draft.Title + "\n" + draft.Text
 		}
 		known := tr.findLaneOf(n, was.values, func(known Values) string { return write(was, known) })
@@ -140,8 +140,8 @@ func (tr *tracer) lettersInForce() (all []procedure.IssuedLetter) {
 // correctLetter replaces the values of a letter that differ between two forms, and reports whether it quotes any.
 func (tr *tracer) correctLetter(letter *procedure.IssuedLetter, wasForm, isForm storedForm) bool {
 	d := tr.Definition
-	known := tr.answersBefore(letter.First).With(d.valuesOfSubject(*letter, isForm.values)...)
-	was, is := d.valuesAt(wasForm, letter.Line, known), d.valuesAt(isForm, letter.Line, known)
+	known := tr.answersBefore(letter.First).With(tr.valuesOfSubject(*letter, isForm.values)...)
+	was, is := tr.valuesAt(wasForm, letter.Line, known), tr.valuesAt(isForm, letter.Line, known)
 	corrected := differIn(was, is, letter.Encloses...)
 	if l := d.Line(letter.Line); l != nil && l.Issue != nil && differIn(was, is, VariablesIn(l.Issue.Title)...) {
 		letter.Title, corrected = d.Letter(*l, is).Title, true
@@ -179,9 +179,9 @@ func (tr *tracer) isCorrectedOpinion(variable string, before int64) bool {
 }
 
 // valuesOfSubject returns the unit and the period for which a letter was issued.
-func (d *Definition) valuesOfSubject(letter procedure.IssuedLetter, form Values) (values Values) {
+func (tr *tracer) valuesOfSubject(letter procedure.IssuedLetter, form Values) (values Values) {
 	parts := strings.Fields(letter.Subject)
-	for _, outer := range d.EnclosingLists(letter.Line) {
+	for _, outer := range tr.Definition.EnclosingLists(letter.Line) {
 		switch l := outer.Line; {
 		case len(parts) == 0:
 		case l.Every != nil:

@@ -16,7 +16,7 @@ const askOperator = "请联系运行监控人员终止本办件，按正确的�
 // nobody but the filer.
 func (tr *tracer) describeFilingAnew() string {
 	isExecuting := slices.ContainsFunc(tr.Was, func(e procedure.Event) bool { return e.Type == procedure.CasePhased })
-	switch end := tr.Definition.findFilersEnd(); {
+	switch end := tr.findFilersEnd(); {
 	case tr.Closing != nil:
 		return "请按正确的内容重新发起"
 	case !tr.Pinned.Initiator.IsStaff():
@@ -28,7 +28,8 @@ func (tr *tracer) describeFilingAnew() string {
 }
 
 // findFilersEnd returns a stage with which the filer alone can end his case at any time of its execution, or nil.
-func (d *Definition) findFilersEnd() *Stage {
+func (tr *tracer) findFilersEnd() *Stage {
+	d := tr.Definition
 	for i, l := range d.Order {
 		if !l.IsAnytime() || !l.Ask.Who.IsFiler() {
 			continue

@@ -128,8 +128,8 @@ func (tr *tracer) valuesBefore(l Line, known Values) (was, is Values) {
 		f := d.Field(v.Name)
 		return f != nil && f.At != "" && (f.At == l.Name || d.IsLater(f.At, l.Name))
 	}
-	return slices.DeleteFunc(d.valuesAt(tr.was, l.Name, known), isLater),
-		slices.DeleteFunc(d.valuesAt(tr.is, l.Name, known), isLater)
+	return slices.DeleteFunc(tr.valuesAt(tr.was, l.Name, known), isLater),
+		slices.DeleteFunc(tr.valuesAt(tr.is, l.Name, known), isLater)
 }
 
 // traceLine compares what a line does with the slip and without it, and returns how it has ended.

@@ -56,7 +56,7 @@ func (tr *tracer) withdrawPapers(s *procedure.Sequel) {
 
 // retractNotice adds the notice of p to s. Its event names no unit, so it is the latest that comes closest to p's text.
 func (tr *tracer) retractNotice(s *procedure.Sequel, p paper) {
-	draft := p.line.Show.Draft(p.line.Name, "", tr.Definition.valuesAt(tr.was, p.line.Name, p.known))
+	draft := p.line.Show.Draft(p.line.Name, "", tr.valuesAt(tr.was, p.line.Name, p.known))
 	var best procedure.PostedNotice
 	most := -1
 	for _, n := range tr.Notices {

@@ -42,16 +42,16 @@ func (d *Definition) LayoutHints() map[string]any {
 	return d.layoutHints()
 }
 
-func (d *Definition) MarkNotices(b *hook.NoticeBoard) error {
-	return d.markNotices(b)
+func (p *Published) MarkNotices(b *hook.NoticeBoard) error {
+	return p.markNotices(b)
 }
 
 func (d *Definition) PeopleColumns(l Line, values Values) (columns []procedure.Column) {
 	return d.peopleColumns(l, values)
 }
 
-func (d *Definition) StagesForAmount(form, values json.RawMessage) (stages []string) {
-	return d.stagesForAmount(form, values)
+func (p *Published) StagesForAmount(form, values json.RawMessage) (stages []string) {
+	return p.stagesForAmount(form, values)
 }
 
 func (d *Definition) StoredFormat() int {

@@ -295,8 +295,9 @@ func FuzzHousehold(f *testing.F) {
 func TestAnAmountChoosesItsApprovals(t *testing.T) {
 	t.Parallel()
 	d := library.Template("claim").Expand()
-	require.Equal(t, []string{"deputy_approves"}, d.StagesForAmount([]byte(`{"total":200000}`), nil))
-	require.Equal(t, []string{"chief_approves"}, d.StagesForAmount([]byte(`{"total":200001}`), nil))
+	published := &flow.Published{Definition: d}
+	require.Equal(t, []string{"deputy_approves"}, published.StagesForAmount([]byte(`{"total":200000}`), nil))
+	require.Equal(t, []string{"chief_approves"}, published.StagesForAmount([]byte(`{"total":200001}`), nil))
 }
 
 func TestADefinitionSaysWhereItsInvoicesAre(t *testing.T) {

@@ -246,9 +246,8 @@ const NoNumber = math.MinInt64
 
 // Day numbers. The day of filing ranges over one cycle of leap years; other days reach further than any gap.
 const (
-	UsualFilingDay = 249
-	lastFiling     = 1460
-	CenturyDays    = 36_525
+	lastFiling  = 1460
+	CenturyDays = 36_525
 )
 
 // ValueRange returns the lowest and the highest value of a number, or of a date as a day number.

@@ -26,7 +26,7 @@ func (d *Definition) Flowchart() *procedure.Graph {
 	c := d.newGraphBuilder()
 	c.connectLines()
 	c.detachChanges()
-	c.reduce(d.findUsualSteps(c.g))
+	c.reduce(c.findUsualSteps())
 	return c.g
 }
 
@@ -47,9 +47,9 @@ func (c *graphBuilder) reduce(usual []string) {
 
 // findUsualSteps returns the steps that a case can reach if every stage gives its first answer, or one that goes on
 // to the next line.
-func (d *Definition) findUsualSteps(g *procedure.Graph) []string {
+func (c *graphBuilder) findUsualSteps() []string {
 	isUsual := func(e procedure.GraphEdge) bool {
-		stage := d.Stage(e.From)
+		stage := c.d.Stage(e.From)
 		if stage == nil || len(e.Answers) == 0 || e.Passes {
 			return true
 		}
@@ -59,7 +59,7 @@ func (d *Definition) findUsualSteps(g *procedure.Graph) []string {
 		})
 	}
 	return reachFrom("",
-		slices.DeleteFunc(slices.Clone(g.Edges), func(e procedure.GraphEdge) bool { return !isUsual(e) }))
+		slices.DeleteFunc(slices.Clone(c.g.Edges), func(e procedure.GraphEdge) bool { return !isUsual(e) }))
 }
 
 // isException reports whether a step is an end without success, or leads only back and to such ends.
@@ -206,7 +206,7 @@ func (c *graphBuilder) addLine(l Line, next string) {
 			if a.Then != "" && a.Then != Onward {
 				e.To, e.Label = a.Then, a.Label
 			}
-			e.Answers, e.Applies = []procedure.Answer{a.Answer}, c.d.mayBe(a.When, true)
+			e.Answers, e.Applies = []procedure.Answer{a.Answer}, c.mayBe(a.When, true)
 			chart.AddEdge(c.g, e)
 		}
 	case l.Every != nil:
@@ -247,37 +247,37 @@ func (c *graphBuilder) addLine(l Line, next string) {
 
 // labelTests returns a condition as the label of an edge. A test of what a stage has answered is named by
 // the answers alone.
-func (d *Definition) labelTests(tests []Test) string {
-	if len(tests) != 1 || tests[0].Not || d.Stage(tests[0].Of) == nil {
-		return d.DescribeTests(tests)
+func (c *graphBuilder) labelTests(tests []Test) string {
+	if len(tests) != 1 || tests[0].Not || c.d.Stage(tests[0].Of) == nil {
+		return c.d.DescribeTests(tests)
 	}
 	var said []string
-	for _, a := range d.Stage(tests[0].Of).Answers {
+	for _, a := range c.d.Stage(tests[0].Of).Answers {
 		if slices.Contains(tests[0].Is, string(a.Answer)) && !slices.Contains(said, a.summary()) {
 			said = append(said, a.summary())
 		}
 	}
-	return cmp.Or(strings.Join(said, "、"), d.DescribeTests(tests))
+	return cmp.Or(strings.Join(said, "、"), c.d.DescribeTests(tests))
 }
 
 // describeStep returns the step of a line.
 func (c *graphBuilder) describeStep(l Line) procedure.GraphStep {
 	d := c.d
-	s := procedure.GraphStep{ID: l.Name, Line: l.Name, Kind: procedure.StepWait, Applies: d.mayBe(l.When, true)}
-	s.When = cmp.Or(d.describeRange(d.assume(passage{}, l.When, true)), d.DescribeTests(l.When))
+	s := procedure.GraphStep{ID: l.Name, Line: l.Name, Kind: procedure.StepWait, Applies: c.mayBe(l.When, true)}
+	s.When = cmp.Or(c.describeRange(c.assume(passage{}, l.When, true)), d.DescribeTests(l.When))
 	phase := c.phase
 	switch {
 	case l.Ask != nil:
 		s.Kind = procedure.StepTask
 		s.Title = l.Ask.Title
 		s.Stages = []string{l.Name}
-		s.Who, phase = cmp.Or(l.Ask.System, phrase.Join(l.Ask.Starters(), d.describePost)), l.Ask.phase()
+		s.Who, phase = cmp.Or(l.Ask.System, phrase.Join(l.Ask.Starters(), c.describePost)), l.Ask.phase()
 	case l.Open != nil:
 		s.Title, s.Waits = l.Open.Name(), []string{procedure.WaitChild}
 		s.Stages = []string{l.Name + procedure.ChildStartSuffix, l.Name + procedure.ChildFailedSuffix}
 		if l.Open.Who != nil {
 			s.Kind = procedure.StepTask
-			s.Who = d.describePost(*l.Open.Who)
+			s.Who = c.describePost(*l.Open.Who)
 			phase = l.Open.Name()
 		}
 	case l.Show != nil && l.Show.For != nil:
@@ -292,7 +292,7 @@ func (c *graphBuilder) describeStep(l Line) procedure.GraphStep {
 	case l.Phase != "":
 		s.Kind = stepAuto
 		s.Title = d.DescribeLine(l)
-		phase = d.phaseOfExecution(l)
+		phase = c.phaseOfExecution(l)
 	case l.End != nil && len(l.When) == 0:
 		s.Kind = procedure.StepEnd
 		s.Title = l.End.State.Ending()
@@ -316,9 +316,9 @@ func (c *graphBuilder) describeStep(l Line) procedure.GraphStep {
 
 // phaseOfExecution returns the part of the stage bar that the `phase` line l begins: that of the next stage before the
 // end. So the approval is shown as done while the case waits.
-func (d *Definition) phaseOfExecution(l Line) string {
-	lines := d.Lines()
-	for _, next := range lines[slices.Index(lines, d.Line(l.Name)):] {
+func (c *graphBuilder) phaseOfExecution(l Line) string {
+	lines := c.d.Lines()
+	for _, next := range lines[slices.Index(lines, c.d.Line(l.Name)):] {
 		if next.Ask != nil {
 			return next.Ask.phase()
 		}
@@ -330,14 +330,14 @@ func (d *Definition) phaseOfExecution(l Line) string {
 }
 
 // describePost returns the title of the post that w names.
-func (d *Definition) describePost(w Who) string {
-	if n := d.FindNaming(w.At); n != nil {
-		return cmp.Or(n.Title, d.PostTitle(n.Role))
+func (c *graphBuilder) describePost(w Who) string {
+	if n := c.d.FindNaming(w.At); n != nil {
+		return cmp.Or(n.Title, c.d.PostTitle(n.Role))
 	}
 	if w.IsFiler() {
 		return filerTitle
 	}
-	return cmp.Or(w.Leader.Title(), d.PostTitle(w.Role))
+	return cmp.Or(w.Leader.Title(), c.d.PostTitle(w.Role))
 }
 
 // exitsOf returns the answers, the returns and the silence of a stage, each with a line that it leads to. An answer
@@ -424,10 +424,10 @@ func (d *Definition) lineAfterObjections(display Line, next string) string {
 
 // mayBe returns the condition that tests can come out as wanted in a case, or nil if they read more than the
 // fields of its filing.
-func (d *Definition) mayBe(tests []Test, wanted bool) procedure.CaseTest {
+func (c *graphBuilder) mayBe(tests []Test, wanted bool) procedure.CaseTest {
 	comesLater := func(name string) bool {
 		return name != CaseFiler &&
-			(!d.IsFiledField(name) || (d.Field(name).Computed != nil && !d.isComputedFromFiling(name)))
+			(!c.d.IsFiledField(name) || (c.d.Field(name).Computed != nil && !c.d.isComputedFromFiling(name)))
 	}
 	if len(tests) == 0 || slices.ContainsFunc(NamesIn(tests...), comesLater) {
 		return nil

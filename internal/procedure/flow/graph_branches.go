@@ -31,9 +31,9 @@ type passage struct {
 }
 
 // assume returns the passage on which tests come out as given.
-func (d *Definition) assume(p passage, tests []Test, holds bool) passage {
-	p.known = append([]claim{{d.simplifyTests(tests), holds}}, p.known...)
-	p.edge.Applies = chart.Both(p.edge.Applies, d.mayBe(tests, holds))
+func (c *graphBuilder) assume(p passage, tests []Test, holds bool) passage {
+	p.known = append([]claim{{c.simplifyTests(tests), holds}}, p.known...)
+	p.edge.Applies = chart.Both(p.edge.Applies, c.mayBe(tests, holds))
 	return p
 }
 
@@ -79,10 +79,10 @@ func (c *graphBuilder) leave(e procedure.GraphEdge) passage {
 	}
 	if l != nil && l.Every == nil && (l.Ask == nil || !l.Ask.Corrects) &&
 		!slices.ContainsFunc(NamesIn(l.When...), mayChange) {
-		p.known = append(p.known, claim{c.d.simplifyTests(l.When), true})
+		p.known = append(p.known, claim{c.simplifyTests(l.When), true})
 	}
 	if to := c.forkOf(e.To); to != nil && c.returnsToAsker(e) {
-		p.known = append(p.known, claim{c.d.simplifyTests(to.When), true})
+		p.known = append(p.known, claim{c.simplifyTests(to.When), true})
 	}
 
 	return p
@@ -117,20 +117,20 @@ func (c *graphBuilder) approach(p passage) string {
 	if l == nil {
 		return c.enter(p)
 	}
-	into, around := c.d.assume(p, l.When, true), c.d.assume(p, l.When, false)
+	into, around := c.assume(p, l.When, true), c.assume(p, l.When, false)
 	p.edge.To, around.edge.To = c.next[l.Name], c.next[l.Name]
-	if len(c.d.samplePassage(into)) == 0 {
+	if len(c.samplePassage(into)) == 0 {
 		return c.approach(p)
 	}
 
-	into.words = cmp.Or(c.d.describeRange(into), c.d.labelTests(l.When))
+	into.words = cmp.Or(c.describeRange(into), c.labelTests(l.When))
 	drawn := c.g.Step(l.Name)
 	if drawn != nil {
-		into.words, around.words = drawn.When, c.d.describeWayAround(around)
+		into.words, around.words = drawn.When, c.describeWayAround(around)
 	}
 
 	entered, passed := c.enter(into), ""
-	if len(c.d.samplePassage(around)) > 0 {
+	if len(c.samplePassage(around)) > 0 {
 		passed = c.approach(around)
 	}
 	if drawn != nil {
@@ -167,11 +167,11 @@ func (c *graphBuilder) enter(p passage) (arrival string) {
 
 // describeWayAround returns the words for a passage that goes around a line: a range of one number, if
 // that says it all.
-func (d *Definition) describeWayAround(p passage) string {
+func (c *graphBuilder) describeWayAround(p passage) string {
 	if p.words != "" && (len(p.known) == 1 || !slices.Equal(p.known[0].names(), p.known[1].names())) {
 		return otherwise
 	}
-	return cmp.Or(d.describeRange(p), otherwise)
+	return cmp.Or(c.describeRange(p), otherwise)
 }
 
 // alignAlternatives puts neighbouring stages that exclude each other into one phase, where a page draws them side by
@@ -184,7 +184,7 @@ func (c *graphBuilder) alignAlternatives() {
 			continue
 		}
 		if before != nil && c.forkOf(l.Name) != nil &&
-			len(c.d.samplePassage(c.d.assume(c.leave(procedure.GraphEdge{From: before.Name}), l.When, true))) == 0 {
+			len(c.samplePassage(c.assume(c.leave(procedure.GraphEdge{From: before.Name}), l.When, true))) == 0 {
 			approval := phrase.If(slices.ContainsFunc(l.Ask.Answers, Answer.Agrees), "按条件审批")
 			common := cmp.Or(aligned[before.Name], before.Ask.Segment, l.Ask.Segment, approval, "按条件办理")
 			aligned[before.Name], aligned[l.Name] = common, cmp.Or(l.Ask.Segment, common)

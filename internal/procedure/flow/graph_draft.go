@@ -62,7 +62,7 @@ func (d *Definition) Picture() *Picture {
 	}
 
 	c.connectLines()
-	usual := run.findUsualSteps(c.g)
+	usual := c.findUsualSteps()
 	c.attachChanges()
 	c.reduce(usual)
 	if len(c.g.Steps) == 0 {

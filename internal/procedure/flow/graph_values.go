@@ -38,11 +38,11 @@ func (p passage) testsOn(name string) []Test {
 }
 
 // simplifyTests replaces each test on a share, a date or several choices by one on a checkbox that is named after it.
-func (d *Definition) simplifyTests(tests []Test) []Test {
+func (c *graphBuilder) simplifyTests(tests []Test) []Test {
 	return slicex.Map(tests, func(t Test) Test {
-		not, or := t.Not, d.simplifyTests(t.Or)
+		not, or := t.Not, c.simplifyTests(t.Or)
 		if t.Share != nil || t.Before != nil || t.After != nil ||
-			cmp.Or(d.Field(t.Of), &Field{}).Type == procedure.FieldChoices {
+			cmp.Or(c.d.Field(t.Of), &Field{}).Type == procedure.FieldChoices {
 			t.Not, t.Or = false, nil
 			t = Test{Of: string(MustMarshal(t)), Is: []string{Yes}}
 		}
@@ -53,7 +53,7 @@ func (d *Definition) simplifyTests(tests []Test) []Test {
 
 // samplePassage returns values of the names in the latest claim of p that agree with all its claims on them.
 // There are none if the passage contradicts itself.
-func (d *Definition) samplePassage(p passage) []Values {
+func (c *graphBuilder) samplePassage(p passage) []Values {
 	names := p.known[0].names()
 	isOther := func(name string) bool { return !slices.Contains(names, name) }
 	known := slices.DeleteFunc(slices.Clone(p.known), func(k claim) bool {
@@ -63,7 +63,7 @@ func (d *Definition) samplePassage(p passage) []Values {
 	all := []Values{{}}
 	for _, name := range names {
 		var longer []Values
-		for _, v := range d.sampleName(p, name) {
+		for _, v := range c.sampleName(p, name) {
 			longer = append(longer, slicex.Map(all, func(old Values) Values { return append(slices.Clip(old), v) })...)
 		}
 		if all = longer; len(all) > maxCombinations {
@@ -79,8 +79,8 @@ func (d *Definition) samplePassage(p passage) []Values {
 // sampleName returns sample values of the named field or stage that cover every outcome of the tests in p. The empty
 // value is among them unless the field is certain to be filled in. For example, the stage that the case has just left
 // has filled in its mandatory fields, unless one of the edge's answers needs no form.
-func (d *Definition) sampleName(p passage, name string) (all Values) {
-	f, stage := cmp.Or(d.Field(name), &Field{Optional: true}), d.Stage(p.edge.From)
+func (c *graphBuilder) sampleName(p passage, name string) (all Values) {
+	f, stage := cmp.Or(c.d.Field(name), &Field{Optional: true}), c.d.Stage(p.edge.From)
 	all = slicex.Map(f.Choices, func(o Choice) Value { return Value{Name: name, Is: o.Title, Group: o.Group} })
 	var named []string
 	for _, t := range p.testsOn(name) {
@@ -92,7 +92,7 @@ func (d *Definition) sampleName(p passage, name string) (all Values) {
 	}
 
 	skipsForm := func(code procedure.Answer) bool { return stage.Answer(code) == nil || stage.Answer(code).SkipsForm }
-	isAsked := (f.At == "" && d.Triage == "") ||
+	isAsked := (f.At == "" && c.d.Triage == "") ||
 		(stage != nil && f.At == p.edge.From && !slices.ContainsFunc(p.edge.Answers, skipsForm))
 	if !isAsked || !f.isMandatory() || len(f.When) > 0 {
 		named = append(named, "")
@@ -104,13 +104,13 @@ func (d *Definition) sampleName(p passage, name string) (all Values) {
 // describeRange describes in Chinese the range to which p limits the number in its latest condition, such as 达到 500
 // 元，不到 3,000 元. It returns "" if the values are not a single range. The field's title is omitted if it is the
 // form's only money field.
-func (d *Definition) describeRange(p passage) string {
+func (c *graphBuilder) describeRange(p passage) string {
 	names := p.known[0].names()
-	if len(names) != 1 || d.Field(names[0]) == nil {
+	if len(names) != 1 || c.d.Field(names[0]) == nil {
 		return ""
 	}
 
-	f, samples := d.Field(names[0]), d.samplePassage(p)
+	f, samples := c.d.Field(names[0]), c.samplePassage(p)
 	has := func(n int64) bool {
 		return slices.ContainsFunc(samples, func(values Values) bool { return values.Get(f.Name).Number() == n })
 	}
@@ -128,6 +128,6 @@ func (d *Definition) describeRange(p passage) string {
 		return ""
 	}
 	isAnotherAmount := func(o Field) bool { return o.Type == procedure.FieldMoney && o.Name != f.Name }
-	needsName := f.Type != procedure.FieldMoney || slices.ContainsFunc(d.Form, isAnotherAmount)
+	needsName := f.Type != procedure.FieldMoney || slices.ContainsFunc(c.d.Form, isAnotherAmount)
 	return phrase.If(needsName, f.Title) + strings.Join(slicex.Map(at, func(n int64) string { return bounds[n] }), "，")
 }

@@ -53,9 +53,9 @@ func (p *Published) Intake(r Reads) hook.Intake {
 		Parties:     i.Parties,
 		Concerned:   i.Concerned,
 		Corrections: i.correctionRules(),
-		MarkNotices: i.Definition.markNotices,
+		MarkNotices: p.markNotices,
 		Matter:      i.describeMatter,
-		Tiers:       i.Definition.TiersOfCase,
+		Tiers:       p.TiersOfCase,
 	}
 }
 
@@ -98,7 +98,7 @@ func (i FormIntake) ReadForm(ctx context.Context, raw []byte, who procedure.File
 		return nil, errMalformed
 	}
 	for _, name := range slices.Sorted(maps.Keys(form)) {
-		if d.isUnknownMember(name) {
+		if i.isUnknownMember(name) {
 			return nil, procedure.Errorf(procedure.Invalid, errMalformed.Code, "表单格式有误：不存在字段 %.40q", name)
 		}
 	}
@@ -144,7 +144,7 @@ func (r *FormReader) readEnteredField(ctx context.Context, f Field, raw json.Raw
 	d, who := r.Definition, r.who
 	later := d.isAskedLater(f, who.Stage)
 	asked := !later && r.Values.Hold(f.When)
-	judged := d.validatesFieldAt(f, who.Stage)
+	judged := r.validatesFieldAt(f, who.Stage)
 	isFilingResident := who.Case == "" && who.Actor.Role == procedure.Resident
 
 	switch {
@@ -165,8 +165,8 @@ func (r *FormReader) readEnteredField(ctx context.Context, f Field, raw json.Raw
 
 // validatesFieldAt reports whether a stage fills in, corrects or revises f. Earlier values are not validated again: a
 // date may have passed since, or a unit been disabled.
-func (d *Definition) validatesFieldAt(f Field, stage string) bool {
-	s := d.Stage(stage)
+func (r *FormReader) validatesFieldAt(f Field, stage string) bool {
+	s := r.Definition.Stage(stage)
 	corrects := f.At == "" && s != nil && s.Corrects
 	return f.At == stage || corrects || s.Rewrites(f.Name)
 }

@@ -418,6 +418,7 @@ func (d *Definition) DescribeSets(stage string) string {
 func (d *Definition) formMembers() []Field { return slices.Concat(d.Form, d.setTables()) }
 
 // isUnknownMember reports whether a key of a submitted form is neither a field nor one of setTables.
-func (d *Definition) isUnknownMember(name string) bool {
+func (i FormIntake) isUnknownMember(name string) bool {
+	d := i.Definition
 	return d.Field(name) == nil && !slices.ContainsFunc(d.setTables(), func(t Field) bool { return t.Name == name })
 }

@@ -11,8 +11,6 @@ const (
 	MaxLines   = 120
 	maxFields  = 60
 	MaxChoices = 60
-	MaxAnswers = 10
-	MaxDepth   = 3
 	MaxTasks   = 600
 )
 
@@ -40,8 +38,5 @@ func (d *Definition) CheckSize() string {
 	return ""
 }
 
-// How many decimal places a number, and how many columns a table may have.
-const (
-	MaxPlaces  = 4
-	MaxColumns = 12
-)
+// MaxPlaces is how many decimal places a number may have.
+const MaxPlaces = 4

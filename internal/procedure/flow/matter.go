@@ -33,11 +33,10 @@ type matterParts struct {
 // describeMatter derives the matter of a case from its form: who asks, for how much and when, and then the other short
 // values. Private fields are left out even for those who may read them.
 func (i FormIntake) describeMatter(_ context.Context, in procedure.MatterSource) (procedure.Matter, error) {
-	d := i.Definition
-	parts := d.collectMatter(in, func(f Field) bool { return len(f.Only) == 0 })
+	parts := i.collectMatter(in, func(f Field) bool { return len(f.Only) == 0 })
 	leading := min(len(parts.amounts), leadingAmounts)
 	facts := slices.Concat(parts.amounts[:leading], parts.times, parts.amounts[leading:], parts.others)
-	if name := d.askerName(in.FiledBy); name != "" {
+	if name := i.askerName(in.FiledBy); name != "" {
 		facts = slices.Insert(facts, 0, procedure.MatterFact{Title: "发起人", Text: name})
 	}
 	if !slices.ContainsFunc(facts, func(f procedure.MatterFact) bool { return f.Text == in.Applicant }) {
@@ -55,11 +54,10 @@ func (p *Published) Gist(title string, by procedure.Actor, form json.RawMessage)
 		return ""
 	}
 
-	d := p.Definition
-	parts := d.collectMatter(in, func(f Field) bool { return !d.isWithheld(f) && !d.isRateOfWithheld(f) })
-	words := []string{d.askerName(by)}
+	parts := p.collectMatter(in, func(f Field) bool { return !p.isWithheld(f) && !p.isRateOfWithheld(f) })
+	words := []string{p.askerName(by)}
 	for _, fact := range parts.times[:min(len(parts.times), leadingTimes)] {
-		words = append(words, d.describeTime(fact))
+		words = append(words, p.describeTime(fact))
 	}
 
 	for _, fact := range parts.amounts[:min(len(parts.amounts), leadingAmounts)] {
@@ -70,24 +68,24 @@ func (p *Published) Gist(title string, by procedure.Actor, form json.RawMessage)
 }
 
 // isWithheld reports whether a field is private or depends on a private one.
-func (d *Definition) isWithheld(f Field) bool {
-	return len(f.Only) > 0 || len(d.privateInputs(f)) > 0
+func (p *Published) isWithheld(f Field) bool {
+	return len(f.Only) > 0 || len(p.Definition.privateInputs(f)) > 0
 }
 
 // isRateOfWithheld reports whether f is a factor of a product that is withheld as private, such as a unit price. If it
 // were shown alone, readers would mistake it for the total.
-func (d *Definition) isRateOfWithheld(f Field) bool {
-	return slices.ContainsFunc(d.Form, func(total Field) bool {
+func (p *Published) isRateOfWithheld(f Field) bool {
+	return slices.ContainsFunc(p.Definition.Form, func(total Field) bool {
 		isProduct := total.Computed != nil && total.Computed.Op == OpProduct
-		return isProduct && slices.Contains(total.Computed.Of, f.Name) && d.isWithheld(total)
+		return isProduct && slices.Contains(total.Computed.Of, f.Name) && p.isWithheld(total)
 	})
 }
 
 // describeTime returns the text for one of matterParts.times. It includes the title only if the value
 // alone would be unclear.
-func (d *Definition) describeTime(fact procedure.MatterFact) string {
+func (p *Published) describeTime(fact procedure.MatterFact) string {
 	switch {
-	case d.Field(fact.Fields[0]).Type == procedure.FieldYes:
+	case p.Definition.Field(fact.Fields[0]).Type == procedure.FieldYes:
 		return fact.Title
 	case len(fact.Fields) > 1, namesPartOfDay(fact.Text): // a range, or 上午
 		return fact.Text
@@ -97,14 +95,14 @@ func (d *Definition) describeTime(fact procedure.MatterFact) string {
 
 // askerName returns the applicant's name if a member of staff has filed the case, and otherwise "". It is also "" in a
 // procedure for residents, where staff only enter applications for other people.
-func (d *Definition) askerName(by procedure.Actor) string {
-	return phrase.If(by.IsStaff() && !d.Public, by.Name)
+func (p *Published) askerName(by procedure.Actor) string {
+	return phrase.If(by.IsStaff() && !p.Definition.Public, by.Name)
 }
 
 // collectMatter groups the filled fields for which isShown is true into the parts of the case's summary.
-func (d *Definition) collectMatter(in procedure.MatterSource, isShown func(Field) bool) (parts matterParts) {
-	fields := slicex.Filter(d.Form, func(f Field) bool {
-		return isShown(f) && in.Text(f.Name) != "" && f.Name != d.Triage
+func (p *Published) collectMatter(in procedure.MatterSource, isShown func(Field) bool) (parts matterParts) {
+	fields := slicex.Filter(p.Definition.Form, func(f Field) bool {
+		return isShown(f) && in.Text(f.Name) != "" && f.Name != p.Definition.Triage
 	})
 
 	var said []string
@@ -119,7 +117,7 @@ func (d *Definition) collectMatter(in procedure.MatterSource, isShown func(Field
 		case f.Type == procedure.FieldMoney:
 			parts.amounts = append(parts.amounts, fact)
 		case f.isFiledDate():
-			fact = d.describeDate(in, f, fields)
+			fact = p.describeDate(in, f, fields)
 			said = append(said, fact.Fields...)
 			parts.times = append(parts.times, fact)
 		case f.Type == procedure.FieldChoice && namesPartOfDay(fact.Text),
@@ -139,13 +137,13 @@ func (d *Definition) collectMatter(in procedure.MatterSource, isShown func(Field
 // describeDate returns the date field first as a fact, which is a period if one of fields holds its last day. A
 // period of one day also covers the field that counts its days. That count is then not shown, because it would
 // contradict a half day.
-func (d *Definition) describeDate(in procedure.MatterSource, first Field, fields []Field) procedure.MatterFact {
-	last := slicex.Locate(fields, func(f Field) bool { return d.isDateRange(first, f) })
+func (p *Published) describeDate(in procedure.MatterSource, first Field, fields []Field) procedure.MatterFact {
+	last := slicex.Locate(fields, func(f Field) bool { return p.Definition.isDateRange(first, f) })
 	if last == nil {
 		return in.Field(first.Title, first.Name)
 	}
 	fact := in.Period(dateRangeTitle, first.Name, last.Name)
-	count := d.findDayCount(first, *last)
+	count := p.Definition.findDayCount(first, *last)
 	if count != nil && in.Text(first.Name) == in.Text(last.Name) {
 		fact.Fields = append(fact.Fields, count.Name)
 	}

@@ -9,7 +9,7 @@ import (
 
 // markNotices implements hook.Intake.MarkNotices. A line that publishes again replaces its notice, unless it runs
 // for each unit or period. What was displayed for objections is void if the case then fails, or starts over.
-func (d *Definition) markNotices(b *hook.NoticeBoard) error {
+func (p *Published) markNotices(b *hook.NoticeBoard) error {
 	var lines []string
 	for _, n := range b.Notices {
 		if n.Objections != "" && b.HasEndedAs(procedure.Rejected, procedure.Refused, procedure.Revoked) {
@@ -21,13 +21,13 @@ func (d *Definition) markNotices(b *hook.NoticeBoard) error {
 	}
 
 	for _, line := range lines {
-		around := d.EnclosingLists(line)
+		around := p.Definition.EnclosingLists(line)
 		switch {
 		case slices.ContainsFunc(around, func(outer EnclosingList) bool { return outer.Line.Every != nil }):
 			b.Keep(line) // the periods so far have taken place
 		case !slices.ContainsFunc(around, func(outer EnclosingList) bool { return outer.Line.Each != nil }):
 			b.ReplaceRepeated(line)
-			if err := d.markReturned(b, line); err != nil {
+			if err := p.markReturned(b, line); err != nil {
 				return err
 			}
 		}
@@ -37,7 +37,7 @@ func (d *Definition) markNotices(b *hook.NoticeBoard) error {
 
 // markReturned voids the last notice of a line that took objections, if an answer has since returned the case to that
 // line or to one before it. The next round may never reach that line.
-func (d *Definition) markReturned(b *hook.NoticeBoard, line string) error {
+func (p *Published) markReturned(b *hook.NoticeBoard, line string) error {
 	shown := b.Find(line)
 	n := shown[len(shown)-1]
 	if n.Objections == "" {
@@ -53,8 +53,10 @@ func (d *Definition) markReturned(b *hook.NoticeBoard, line string) error {
 		return err
 	}
 
-	isUpToLine := func(to string) bool { return to == line || (d.Line(to) != nil && d.IsLater(line, to)) }
-	if slices.ContainsFunc(d.listReturnTargets(past, n.Seq), isUpToLine) {
+	isUpToLine := func(to string) bool {
+		return to == line || (p.Definition.Line(to) != nil && p.Definition.IsLater(line, to))
+	}
+	if slices.ContainsFunc(p.listReturnTargets(past, n.Seq), isUpToLine) {
 		b.Mark(n.Notice, hook.Overtaking{State: hook.NoticeVoid, Why: "本事项已退回重新办理"})
 	}
 	return nil
@@ -62,7 +64,8 @@ func (d *Definition) markReturned(b *hook.NoticeBoard, line string) error {
 
 // listReturnTargets returns the earlier lines to which answers after the event since have led, whatever those answers
 // are declared to mean. A return that comes straight back (直达) repeats only one stage, so it is left out.
-func (d *Definition) listReturnTargets(past procedure.History, since int64) (targets []string) {
+func (p *Published) listReturnTargets(past procedure.History, since int64) (targets []string) {
+	d := p.Definition
 	for _, a := range past.Answers {
 		if a.Seq > since && a.Answer == procedure.Return && a.Mode != procedure.Straight {
 			targets = append(targets, a.ReturnTo)

@@ -46,7 +46,8 @@ func TestAReturnVoidsADisplayOnlyIfTheCaseGoesBackBeforeIt(t *testing.T) {
 		add(procedure.TaskAnswered, row.answer)
 		add(procedure.StageLeft, procedure.Left{Stage: row.answer.Stage, Answer: row.answer.Answer})
 
-		intake := hook.Intake{MarkNotices: library.Template(row.template).Expand().MarkNotices}
+		published := &flow.Published{Definition: library.Template(row.template).Expand()}
+		intake := hook.Intake{MarkNotices: published.MarkNotices}
 		board, err := hook.NewNoticeBoard(intake, events, func() ([]procedure.Event, error) { return events, nil })
 		require.NoError(t, err)
 		assert.Equal(t, row.isVoid, len(board.Overtakings("n1")) > 0, "%+v", row)

@@ -61,7 +61,7 @@ func (r *FormReader) checkBanks() {
 			return l.Ask != nil && l.Ask.Payment != nil && l.Ask.Payment.Bank == f.Name &&
 				slices.ContainsFunc(l.Ask.Payment.Accounts, isFilled)
 		}
-		isLeftEmpty := f.Optional && !isFilled(f.Name) && d.validatesFieldAt(f, r.who.Stage) && r.Values.Hold(f.When)
+		isLeftEmpty := f.Optional && !isFilled(f.Name) && r.validatesFieldAt(f, r.who.Stage) && r.Values.Hold(f.When)
 		if isLeftEmpty && d.HasLine(isBankOfFilledAccount) {
 			r.addError("form.required", f, "已填写账号，请同时填写「%s」", f.Title)
 		}

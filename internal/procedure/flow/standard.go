@@ -36,7 +36,7 @@ func (f Field) hasOtherBands(old Field) bool {
 
 // hasNewFigures reports whether f has another standard than in the version from. It may have other figures, or other
 // bands that the cases of from can be put into, or be a constant that used to be typed into each case.
-func (d *Definition) hasNewFigures(f Field, from *Definition) bool {
+func (s *NewStandard) hasNewFigures(f Field, from *Definition) bool {
 	old := from.Field(f.Name)
 	switch {
 	case old == nil || f.Computed == nil:
@@ -44,7 +44,7 @@ func (d *Definition) hasNewFigures(f Field, from *Definition) bool {
 	case old.Computed == nil:
 		return f.IsConstant()
 	case f.hasOtherBands(*old):
-		return d.findUnusableSource(f, from) == ""
+		return s.next.Definition.findUnusableSource(f, from) == ""
 	}
 	return !EqualJSON(old.Computed, f.Computed) && EqualJSON(old.Computed.withoutFigures(), f.Computed.withoutFigures())
 }
@@ -79,7 +79,7 @@ func (p *Published) StandardSince(old *Published) *NewStandard {
 	d := p.Definition
 	s := &NewStandard{old: old, next: p}
 	s.figures = slicex.FilterMap(d.Form, func(f Field) (string, bool) {
-		return f.Name, d.hasNewFigures(f, old.Definition)
+		return f.Name, s.hasNewFigures(f, old.Definition)
 	})
 	benefits := s.benefits()
 	isPrivate := func(f Field) bool { return len(f.Only) > 0 }

@@ -119,7 +119,8 @@ func (d *Definition) isEnteredBeside(f, read Field) bool {
 }
 
 // TiersOfCase implements hook.Intake.Tiers.
-func (d *Definition) TiersOfCase(payment string, form map[string]json.RawMessage) []procedure.Tier {
+func (p *Published) TiersOfCase(payment string, form map[string]json.RawMessage) []procedure.Tier {
+	d := p.Definition
 	var values Values
 	for _, f := range d.Form {
 		if v, err := f.parseValue(form[f.Name]); err == nil {
@@ -137,7 +138,8 @@ func (d *Definition) TiersOfCase(payment string, form map[string]json.RawMessage
 
 // stagesForAmount implements procedure.CorrectionRules.StagesForAmount. It returns the approvals that a test of money
 // adds: the line's own, the one to which it jumps, or those over which it does not jump.
-func (d *Definition) stagesForAmount(form, _ json.RawMessage) (stages []string) {
+func (p *Published) stagesForAmount(form, _ json.RawMessage) (stages []string) {
+	d := p.Definition
 	values := d.parseStoredForm(form)
 	testsMoney := func(t Test) bool { return cmp.Or(d.Field(t.Of), &Field{}).Type == procedure.FieldMoney }
 	holds := func(l *Line) bool { // a form does not tell how its stages were answered, or who has filed it

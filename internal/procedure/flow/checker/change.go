@@ -7,6 +7,10 @@ import (
 	"gongzhi/internal/procedure/flow"
 )
 
+// changingFlag is stored among the values of a walk that has begun at a stage that is Anytime. No field can have this
+// name.
+const changingFlag = "@changing"
+
 // checkAnytime checks who may start a stage that is marked Anytime, and that the stage does not depend on other lines,
 // for example through a condition, a return or a shared clock.
 func (c *checker) checkAnytime(l flow.Line, in listContext) {
@@ -129,7 +133,7 @@ func (e *explorer) explorePhase(t trail, after func(trail, flow.Result)) {
 		begin := t.state
 		begin.Walk = e.d.BeginChange(
 			l.Name,
-			t.Known.With(begun.Learnt...).With(flow.Value{Name: flow.ChangingFlag, Is: l.Name}),
+			t.Known.With(begun.Learnt...).With(flow.Value{Name: changingFlag, Is: l.Name}),
 		)
 		for _, change := range e.exploreFrom(e.d.Order, []trail{{state: begin}}, false) {
 			if change.end == "" && change.Out != flow.Back {
@@ -156,7 +160,7 @@ func (e *explorer) exploreEarlyChanges(filings []trail) (all []trail) {
 			continue
 		}
 		for _, t := range filings {
-			t.Walk, t.raced = e.d.BeginChange(l.Name, flow.Values{{Name: flow.ChangingFlag, Is: l.Name}}), true
+			t.Walk, t.raced = e.d.BeginChange(l.Name, flow.Values{{Name: changingFlag, Is: l.Name}}), true
 			t.marks = []string{answerMark(l, 1, "!started")}
 			all = append(all, e.exploreFrom(e.d.Order, []trail{t}, false)...)
 		}
@@ -171,12 +175,12 @@ func (e *explorer) exploreEarlyChanges(filings []trail) (all []trail) {
 // normal path reaches the lines of a change, if a change reaches a line that it may not use, or if a stage updates
 // fields before the execution has begun.
 func (e *explorer) mayCarryOut(l flow.Line, values flow.Values) bool {
-	isChange := values.Get(flow.ChangingFlag).Is != ""
+	isChange := values.Get(changingFlag).Is != ""
 	isBrief := l.WritesOrSends() || l.Go != "" || l.End != nil || l.ShowsWithoutPeriod()
 	switch {
 	case !isChange && (l.IsAnytime() || l.Go == flow.Back):
 		e.addFlaw("change", "本环节仅在执行期间发起变更时办理，常规流程不得经过。请将其移至办结步骤之后")
-	case isChange && l.IsAnytime() && l.Name != values.Get(flow.ChangingFlag).Is:
+	case isChange && l.IsAnytime() && l.Name != values.Get(changingFlag).Is:
 		e.addFlaw("change", "流程到达本步骤时，前一项变更尚未办结，也未返回原流程")
 	case isChange && !isBrief && !isPlainStageOfChange(e.d, l):
 		e.addFlaw("change", "变更流程不得进入本步骤：变更仅可包含自身的环节、文书、台账、抄送和公告，不得补正、等待或调整时限")

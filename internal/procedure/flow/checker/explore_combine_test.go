@@ -18,7 +18,7 @@ func TestADefinitionAtTheLimitsHasFewWays(t *testing.T) {
 	d.Order = []flow.Line{{Name: "done", End: &flow.End{State: procedure.Completed, Text: "已办完"}}}
 	for i := range flow.MaxLines - 1 {
 		l := flowtest.Ask(fmt.Sprint("s", i))
-		for n := 1; n < flow.MaxAnswers; n++ {
+		for n := 1; n < maxAnswers; n++ {
 			l.Ask.Answers = append(l.Ask.Answers, flow.Answer{
 				Answer: procedure.Answer(fmt.Sprint("a", n)),
 				Label:  fmt.Sprint("答复", n),
@@ -29,7 +29,7 @@ func TestADefinitionAtTheLimitsHasFewWays(t *testing.T) {
 
 	proof := Check(d)
 	require.Empty(t, proof.Flaws)
-	require.Len(t, proof.Ways, flow.MaxAnswers)
+	require.Len(t, proof.Ways, maxAnswers)
 	tried := map[string]bool{}
 	for _, way := range proof.Ways {
 		for _, step := range way.Steps {
@@ -37,5 +37,5 @@ func TestADefinitionAtTheLimitsHasFewWays(t *testing.T) {
 		}
 	}
 
-	require.Len(t, tried, (flow.MaxLines-1)*flow.MaxAnswers)
+	require.Len(t, tried, (flow.MaxLines-1)*maxAnswers)
 }

@@ -13,6 +13,9 @@ import (
 	"gongzhi/internal/slicex"
 )
 
+// usualFilingDay is the number of the day on which an example is filed, if its conditions allow it.
+const usualFilingDay = 249
+
 // The checker explores a definition with sample forms. This file picks numbers and dates for them that give the
 // different results of the conditions and respect the limits between fields.
 
@@ -241,7 +244,7 @@ func (g *group) usualValue(v int, earlier []int64) int64 {
 	case f.Type == procedure.FieldMoney:
 		return 600_000
 	case f.Name == flow.FiledOn:
-		return flow.UsualFilingDay
+		return usualFilingDay
 	case f.Within != "" && earlier[g.index(f.Within)] != flow.NoNumber:
 		return g.afterLegalPeriods(v, earlier, earlier[g.index(f.Within)]+30)
 	}

@@ -10,6 +10,9 @@ import (
 	"gongzhi/internal/slicex"
 )
 
+// maxColumns is how many columns a table may have.
+const maxColumns = 12
+
 // columnTypes are the types that a column of rows can have.
 var columnTypes = []procedure.FieldType{
 	procedure.FieldText, procedure.FieldPhone, procedure.FieldNumber, procedure.FieldMoney,
@@ -62,8 +65,8 @@ func (c *checker) checkNumberSettings(f flow.Field) {
 
 // checkColumns checks the columns of a table. Column names have their own namespace.
 func (c *checker) checkColumns(f flow.Field) {
-	if (f.Type == procedure.FieldRows) != (len(f.Columns) > 0) || len(f.Columns) > flow.MaxColumns {
-		c.addFlaw("form.columns", "表格字段须有 1 至 %d 列，其他字段不得设置列", flow.MaxColumns)
+	if (f.Type == procedure.FieldRows) != (len(f.Columns) > 0) || len(f.Columns) > maxColumns {
+		c.addFlaw("form.columns", "表格字段须有 1 至 %d 列，其他字段不得设置列", maxColumns)
 		return
 	}
 

@@ -10,6 +10,12 @@ import (
 	"gongzhi/internal/slicex"
 )
 
+// How many answers a stage may have, and how deeply lists may be nested.
+const (
+	maxAnswers = 10
+	maxDepth   = 3
+)
+
 // This file validates the steps of a definition one by one. A step is a Line, and the top-level list of steps is called
 // the order.
 
@@ -108,8 +114,8 @@ func (c *checker) checkTarget(to string, in listContext) {
 func (c *checker) checkNestedLists(l flow.Line, in listContext) {
 	in.depth++
 	switch {
-	case in.depth > flow.MaxDepth:
-		c.addFlaw("size", "最多嵌套 %d 层", flow.MaxDepth)
+	case in.depth > maxDepth:
+		c.addFlaw("size", "最多嵌套 %d 层", maxDepth)
 		return
 	case l.Each != nil:
 		f := c.d.Field(l.Each.Of)
@@ -286,8 +292,8 @@ func (c *checker) checkStage(list []flow.Line, i int, in listContext) {
 		}
 	}
 
-	if len(s.Answers) == 0 || len(s.Answers) > flow.MaxAnswers {
-		c.addFlaw("answer.none", "须设置 1 至 %d 个答复", flow.MaxAnswers)
+	if len(s.Answers) == 0 || len(s.Answers) > maxAnswers {
+		c.addFlaw("answer.none", "须设置 1 至 %d 个答复", maxAnswers)
 		return
 	}
 	for n := range s.Answers {

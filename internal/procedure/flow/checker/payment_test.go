@@ -116,7 +116,7 @@ func TestNoTitleChangesAFindingOfFormat9(t *testing.T) {
 		for _, s := range p.Stages {
 			all = append(all, s.Pays, s.Advises, s.Reviews)
 			if s.CanPay() {
-				all = append(all, d.Expand().TiersOfCase(s.Name, nil))
+				all = append(all, (&flow.Published{Definition: d.Expand()}).TiersOfCase(s.Name, nil))
 			}
 		}
 		return all

@@ -319,7 +319,7 @@ func (d *Definition) FindNaming(as string) *Naming {
 
 // MayAskSeveral reports whether the assignee w can stand for more than one unit or person.
 func (d *Definition) MayAskSeveral(w Who) bool {
-	if w.Everyone || d.ChoosesPeople(w) {
+	if w.Everyone || d.choosesPeople(w) {
 		return true
 	}
 	switch procedure.Where(w.At) {

@@ -353,8 +353,8 @@ func (d *Definition) parseStoredForm(raw json.RawMessage) (values Values) {
 	return values
 }
 
-// CountsCases reports whether some field counts the cases of the same person.
-func (d *Definition) CountsCases() bool { return slices.ContainsFunc(d.Form, Field.ForStaff) }
+// countsCases reports whether some field counts the cases of the same person.
+func (d *Definition) countsCases() bool { return slices.ContainsFunc(d.Form, Field.ForStaff) }
 
 // CountedCases returns the same person's other cases that the computed fields of a stored form would count today.
 // number, raw and filed are the case's number, form and time of filing.

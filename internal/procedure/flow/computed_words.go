@@ -108,7 +108,7 @@ func (d *Definition) addComputedHints(hints map[string]any) {
 		return name, d.describeComputed(*d.Field(name))
 	})
 	if len(how) > 0 {
-		hints["computed"], hints["counts"] = how, d.CountsCases()
+		hints["computed"], hints["counts"] = how, d.countsCases()
 	}
 }
 

@@ -82,7 +82,7 @@ func (w Who) LeaderOf(values Values) string {
 // PeopleOf returns the people whom w asks by name in a case with these values: the filer, or those whom an
 // answer has chosen.
 func (d *Definition) PeopleOf(w Who, values Values) []procedure.Holder {
-	if !w.IsFiler() && !d.ChoosesPeople(w) {
+	if !w.IsFiler() && !d.choosesPeople(w) {
 		return nil
 	}
 	return values.Get(w.At).Holders

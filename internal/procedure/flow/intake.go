@@ -598,7 +598,7 @@ func (d *Definition) Facts(form Values, host procedure.Holder) Facts {
 		Title:       string(title),
 		Host:        host.UnitName,
 		Communities: []string{host.Unit},
-		Urgent:      d.IsUrgent(form),
+		Urgent:      d.isUrgent(form),
 	}
 
 	if d.Concerned != "" {

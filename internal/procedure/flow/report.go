@@ -38,8 +38,8 @@ func (s *Stage) RevisedFields() (fields []string) {
 	return fields
 }
 
-// IsUrgent reports whether a form describes an emergency.
-func (d *Definition) IsUrgent(form Values) bool { return len(d.Urgent) > 0 && form.Hold(d.Urgent) }
+// isUrgent reports whether a form describes an emergency.
+func (d *Definition) isUrgent(form Values) bool { return len(d.Urgent) > 0 && form.Hold(d.Urgent) }
 
 // SetOnReopening reports whether a field is one of the two that a reopening fills in.
 func (d *Definition) SetOnReopening(field string) bool {
@@ -48,7 +48,7 @@ func (d *Definition) SetOnReopening(field string) bool {
 
 // titlePrefix returns the marks that begin the title of an urgent or a reopened case, or "".
 func (d *Definition) titlePrefix(form Values) string {
-	return phrase.If(d.IsUrgent(form), "【紧急】") +
+	return phrase.If(d.isUrgent(form), "【紧急】") +
 		phrase.If(d.Reopen != nil && form.Get(d.Reopen.Mark).Is != "", reopenedPrefix)
 }
 
@@ -72,7 +72,7 @@ func (d *Definition) Classify(raw []byte) Class {
 	return Class{
 		Community: values.Get(d.Concerned).Is,
 		Discreet:  len(d.Discreet) > 0 && values.Hold(d.Discreet),
-		Urgent:    d.IsUrgent(values),
+		Urgent:    d.isUrgent(values),
 	}
 }
 

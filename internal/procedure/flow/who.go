@@ -40,8 +40,8 @@ func (w Who) placedSeat() procedure.Seat {
 	return seat
 }
 
-// ChoosesPeople reports whether a Who refers to people whom an earlier answer has chosen by name.
-func (d *Definition) ChoosesPeople(w Who) bool {
+// choosesPeople reports whether a Who refers to people whom an earlier answer has chosen by name.
+func (d *Definition) choosesPeople(w Who) bool {
 	n := d.FindNaming(w.At)
 	return n != nil && n.People > 0
 }

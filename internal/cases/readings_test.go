@@ -5,6 +5,7 @@ import (
 	"go/parser"
 	"go/token"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -20,12 +21,13 @@ var withoutOwnNote = map[string]string{
 	"CheckFileAccess":      "it returns no value",
 	"hasMoneyWarning":      "it returns no value",
 	"loadAdditions":        "it returns no field",
+	"SamePersonCases":      "it returns no field",
 	"applyAnswerForm":      "its form is stored, and not shown",
 	"restoreHiddenFields":  "its form is checked, and not shown",
 	"applyHiddenFields":    "filterFiling notes the form",
 	"describePayment":      "it comments on the form of the case's page",
-	"loadPast":             "Corrections, previewImpact and filterFiling note what they show of it",
-	"loadDocumentCase":     "FillDocuments notes it when it is printed",
+	"LoadPast":             "Corrections, previewImpact and filterFiling note what they show of it",
+	"LoadDocumentCase":     "FillDocuments notes it when it is printed",
 	"loadWholeFormOfEntry": "loadPreparedAnswer notes the form",
 	"restoreTypedForm":     "completeTaskView notes the form",
 	"show":                 "EachShownForm notes the form",
@@ -38,9 +40,11 @@ func TestWhoeverHidesFieldsNotesTheOthers(t *testing.T) {
 	t.Parallel()
 	paths, err := filepath.Glob("*.go")
 	require.NoError(t, err)
+	below, err := filepath.Glob("*/*.go")
+	require.NoError(t, err)
 
 	var silent, excused []string
-	for _, path := range paths {
+	for _, path := range slices.Concat(paths, below) {
 		if strings.HasSuffix(path, "_test.go") {
 			continue
 		}
@@ -49,7 +53,7 @@ func TestWhoeverHidesFieldsNotesTheOthers(t *testing.T) {
 
 		for _, declaration := range file.Decls {
 			function, isFunction := declaration.(*ast.FuncDecl)
-			if isFunction && usesMember(function, "hiddenFields") && !usesMember(function, "reading") {
+			if isFunction && usesMember(function, "HiddenFields") && !usesMember(function, "Reading") {
 				silent = append(silent, function.Name.Name)
 			}
 		}
@@ -58,7 +62,7 @@ func TestWhoeverHidesFieldsNotesTheOthers(t *testing.T) {
 	for name := range withoutOwnNote {
 		excused = append(excused, name)
 	}
-	require.ElementsMatch(t, excused, silent, "call Loaded.reading, or give the reason in withoutOwnNote")
+	require.ElementsMatch(t, excused, silent, "call Loaded.Reading, or give the reason in withoutOwnNote")
 }
 
 func usesMember(function *ast.FuncDecl, name string) bool {

@@ -24,14 +24,14 @@ var withoutOwnNote = map[string]string{
 	"SamePersonCases":      "it returns no field",
 	"applyAnswerForm":      "its form is stored, and not shown",
 	"restoreHiddenFields":  "its form is checked, and not shown",
-	"applyHiddenFields":    "filterFiling notes the form",
+	"applyHiddenFields":    "FilterFiling notes the form",
 	"describePayment":      "it comments on the form of the case's page",
-	"LoadPast":             "Corrections, previewImpact and filterFiling note what they show of it",
-	"LoadDocumentCase":     "FillDocuments notes it when it is printed",
+	"LoadPast":             "Corrections, previewImpact and FilterFiling note what they show of it",
+	"LoadDocumentCase":     "it is noted when a document is printed",
 	"loadWholeFormOfEntry": "loadPreparedAnswer notes the form",
 	"restoreTypedForm":     "completeTaskView notes the form",
 	"show":                 "EachShownForm notes the form",
-	"readPayments":         "it reads a batch, and readPayouts notes the rows that it returns",
+	"readPayments":         "it reads a batch, and its caller notes the rows that it returns",
 	"Exportable":           "an archive is recorded as an export",
 }
 

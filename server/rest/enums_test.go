@@ -47,7 +47,7 @@ var narrowed = []string{
 	"procedure.Seat.Leader",
 	"flow.Answer.Means",
 	"flow.Issue.Means",
-	"flow.Wording.Means", // only the checker uses mayGrant
+	"flow.Wording.Means", // only the checker uses MayGrant
 }
 
 // unlisted are the constants that the API does not offer, by their types.

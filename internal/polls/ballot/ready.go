@@ -96,7 +96,7 @@ func NewestRoll(ctx context.Context, r Reader, number string) (RollVersion, erro
 	return versions[0], nil
 }
 
-// loadUsableRoll is newestRoll, but also refuses a roll that was counted by options which have been corrected since.
+// loadUsableRoll is NewestRoll, but also refuses a roll that was counted by options which have been corrected since.
 func loadUsableRoll(ctx context.Context, r Reader, number string) (RollVersion, error) {
 	v, err := NewestRoll(ctx, r, number)
 	if err != nil {

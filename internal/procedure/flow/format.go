@@ -472,7 +472,7 @@ func (d *Definition) Stage(name string) *Stage {
 
 // Field returns the field with the given name, or nil.
 func (d *Definition) Field(name string) *Field {
-	for i := range d.Form { // findFirst would copy each field, and the checker calls this very often
+	for i := range d.Form { // slicex.Find would copy each field, and the checker calls this very often
 		if d.Form[i].Name == name {
 			return &d.Form[i]
 		}
@@ -487,7 +487,7 @@ func (d *Definition) Clock(name string) *Clock {
 
 // Answer returns the answer with the given code, or nil.
 func (s *Stage) Answer(code procedure.Answer) *Answer {
-	for i := range s.Answers { // as in Field, findFirst would copy each element
+	for i := range s.Answers { // as in Field, slicex.Find would copy each element
 		if s.Answers[i].Answer == code {
 			return &s.Answers[i]
 		}

@@ -12,7 +12,8 @@ import (
 	"gongzhi/internal/record"
 )
 
-// LoadMeetingBrief returns the brief that the meeting's task has, or will have.
+// LoadMeetingBrief returns the brief of the task in which a body such as the joint meeting (联席会议) decides the case,
+// also before that task has opened.
 func (s *Service) LoadMeetingBrief(ctx context.Context, loaded Loaded, d *CaseDetail) (hook.Brief, error) {
 	events, err := s.loadBriefEvents(ctx, loaded.Case)
 	if err != nil {

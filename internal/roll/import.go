@@ -5,7 +5,7 @@ import (
 	"gongzhi/internal/spreadsheet"
 )
 
-// TruncateList cuts a list of an import report to table.MaxReported entries.
+// TruncateList cuts a list of an import report to spreadsheet.MaxReported entries.
 func TruncateList[T any](list []T) []T { return list[:min(len(list), spreadsheet.MaxReported)] }
 
 // Import checks the preconditions for importing one kind of voter list (roll). Its fields are that kind's name and

@@ -12,7 +12,7 @@ import (
 )
 
 // Places reads the address of a home from a row of an imported voter list. It holds the indexes of the address
-// columns in the table.Spec.
+// columns in the spreadsheet.Spec.
 type Places struct {
 	Estate, Building, Stair, Floor, Room, Address int
 	// Exact: building and room must be known. Otherwise an address that cannot be split is kept as the room.

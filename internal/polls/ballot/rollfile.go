@@ -14,7 +14,7 @@ import (
 // This file is the entry point for importing a roll (清册), the list of the owners, households or residents who may
 // vote, from a spreadsheet.
 
-// Error codes that reject a whole file. A problem in one line is a table.BadLine.
+// Error codes that reject a whole file. A problem in one line is a spreadsheet.BadLine.
 const (
 	CodeRollCounting = "roll.counting" // unknown unit of counting
 	CodeRollSpeaker  = "roll.speaker"  // one buyer with two voters

@@ -228,7 +228,8 @@ func (r Register) tableColumn(of procedure.Column) spreadsheet.Column {
 	return c
 }
 
-// wordColumn returns c as a column of kind table.Word that accepts only the values in list, in any width and case.
+// wordColumn returns c as a column of kind spreadsheet.Word that accepts only the values in list, in any width and
+// case.
 func wordColumn(c spreadsheet.Column, list []string) spreadsheet.Column {
 	c.Kind, c.Words = spreadsheet.Word, list
 	c.Means = func(text string) string { return findWord(list, text) }
@@ -240,7 +241,7 @@ func findWord(list []string, text string) string {
 	return slicex.First(list, func(word string) bool { return foldText(word) == foldText(text) })
 }
 
-// foldText normalizes width, case and spaces, as the table reader does before it calls table.Column.Means.
+// foldText normalizes width, case and spaces, as the table reader does before it calls spreadsheet.Column.Means.
 func foldText(text string) string {
 	return strings.ToUpper(strings.Join(strings.Fields(norm.NFKC.String(text)), ""))
 }

@@ -333,7 +333,7 @@ var assetUsers = []string{"cmd/gongzhi", "cmd/gongzhi-server", "test/system"}
 // serverFixtures are the layers that import all handlers, and belowHandlers those whose tests may not use them.
 var (
 	serverFixtures = []string{"API fixture", "family fixture"}
-	belowHandlers  = with(handling, "database", "store")
+	belowHandlers  = slices.Concat(with(handling, "database", "store", "hooks", "catalogue", "examples"), kinds)
 )
 
 func with(list []string, more ...string) []string { return slices.Concat(list, more) }

@@ -16,7 +16,10 @@ var (
 	// free are the folders that may read the wall clock: they inject it into all others.
 	free = []string{"cmd", "internal/app", "internal/embedded", "server/servertest", "workflows/workflowtest", "test"}
 	// bound are the folders below those that get the clock injected all the same.
-	bound = []string{"internal/app/demo", "internal/app/installation"}
+	bound = []string{
+		"internal/app/demo", "internal/app/installation",
+		"internal/app/admissions", "internal/app/elections", "internal/app/polls", "internal/app/purchases",
+	}
 	// injecting are the folders that may name time.Now as the default of an injected clock, but not call it.
 	injecting = []string{"internal/store", "internal/app/installation/config"}
 )

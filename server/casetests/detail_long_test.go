@@ -234,6 +234,7 @@ func TestTheHolderOfATaskReadsNoMoreRowsInLaterMonths(t *testing.T) {
 	}
 
 	countRows() // fills the caches
+	c.pass(1)   // each count includes what is read once after a change
 	rows := countRows()
 	c.pass(50)
 	require.Equal(t, rows, countRows())

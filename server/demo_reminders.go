@@ -52,8 +52,9 @@ func (s *Server) listReminded(ctx context.Context, in *remindedInput) (*rest.Rep
 		return nil, err
 	}
 
+	// The periodic job would make the deliveries only some seconds later. It also retries what fails here.
 	if err := s.DemoClock.Deliver(ctx); err != nil {
-		return nil, err
+		s.Logger.WarnContext(ctx, "the reminders of a jump are not delivered yet", "error", err)
 	}
 	sent, err := s.Reader.CountSentReminders(ctx, in.After, last)
 	if err != nil {

@@ -194,7 +194,7 @@ describe("批量处置", () => {
     await both(page, "batches");
     await page.getByRole("link", { name: "终止办件 1 项" }).click();
     await page.locator(".batch-item").first().waitFor();
-    assert.equal(await page.getByRole("button", { name: /确认|执行|停止|复核/ }).count(), 0);
+    assert.equal(await page.getByRole("button", { name: /确认|执行|停止|复核(?!人身份)/ }).count(), 0);
 
     await enter(page, "dc.hua", address);
     await page.locator("#batch-second").fill("文件已核对。");

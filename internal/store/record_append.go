@@ -313,7 +313,9 @@ type derivedChanges struct {
 
 // foldNewEvents applies new events to the projections of their cases in memory, and returns what is to be written.
 func (s *Store) foldNewEvents(tx *gorm.DB, parts []newEvents) (*derivedChanges, error) {
-	heads := db.Map(parts, func(p newEvents) projection.Head { return projection.Head{Case: p.chain.CaseNumber, Seq: p.chain.Head} })
+	heads := db.Map(parts, func(p newEvents) projection.Head {
+		return projection.Head{Case: p.chain.CaseNumber, Seq: p.chain.Head}
+	})
 	before, err := projection.ReadStored(tx, heads)
 	if err != nil {
 		return nil, err

@@ -157,8 +157,10 @@ func (s *Store) stopAppends(tx *gorm.DB) error {
 // dropProjections deletes the rows of all projections, except imported register entries, lists and notices.
 func (s *Store) dropProjections(tx *gorm.DB) error {
 	for _, table := range []string{
-		projection.CasesTable, projection.HoldersTable, projection.AreasTable, projection.TasksTable, projection.CopiesTable, projection.StagesTable, projection.DeadlinesTable, projection.WaitsTable,
-		projection.SpellsTable, projection.WordsTable, projection.FormUnitsTable, projection.CountsTable, projection.AlterationsTable,
+		projection.CasesTable, projection.HoldersTable, projection.AreasTable, projection.TasksTable,
+		projection.CopiesTable, projection.StagesTable, projection.DeadlinesTable, projection.WaitsTable,
+		projection.SpellsTable, projection.WordsTable, projection.FormUnitsTable, projection.CountsTable,
+		projection.AlterationsTable,
 	} {
 		if err := tx.Exec("DELETE FROM " + table).Error; err != nil {
 			return fmt.Errorf("drop %s: %w", table, err)
@@ -205,7 +207,11 @@ func foldFromScratch(tx *gorm.DB, number string) (*projection.Fold, error) {
 }
 
 // refoldInBatches folds cases from scratch, and passes the rows of each batch to save, in one transaction for each.
-func (s *Store) refoldInBatches(ctx context.Context, numbers []string, save func(*gorm.DB, projection.Rows) error) error {
+func (s *Store) refoldInBatches(
+	ctx context.Context,
+	numbers []string,
+	save func(*gorm.DB, projection.Rows) error,
+) error {
 	for part := range slices.Chunk(numbers, indexBatch) {
 		err := s.db.Transaction(ctx, func(tx *gorm.DB) error {
 			var w projection.Rows

@@ -81,7 +81,9 @@ func (s *slipRun) chooseCorrector(substitutes []*Actor) *Client {
 	}
 	var view corrections.CorrectionsView
 	typist.Get("/cases/" + s.number + "/corrections").Into(&view)
-	isRead := slices.ContainsFunc(view.Fields, func(f corrections.CorrectableField) bool { return f.Field == s.fields[0] })
+	isRead := slices.ContainsFunc(view.Fields, func(f corrections.CorrectableField) bool {
+		return f.Field == s.fields[0]
+	})
 	if holders := s.WhoMayAnswer(task.Post()); !isRead && len(holders) > 0 {
 		return holders[0].Client
 	}

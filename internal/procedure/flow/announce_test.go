@@ -170,18 +170,26 @@ func TestTheUnitsOfAnEachSignTogether(t *testing.T) {
 		later flow.Values
 		want  string
 	}{
-		"two units":              {[]*flow.Track{lane(5, "甲", "local"), lane(5, "乙", "local")}, nil, "甲、乙"},
-		"one unit":               {[]*flow.Track{lane(5, "甲", "local")}, nil, "甲"},
-		"at different stages":    {[]*flow.Track{lane(5, "甲", "local"), lane(5, "乙", "second")}, nil, "甲、乙"},
-		"one was cut off":        {[]*flow.Track{lane(1, "甲", "local"), lane(5, "乙", "second")}, nil, "乙"},
-		"no name was kept":       {[]*flow.Track{lane(5, "", "local")}, nil, "{local.unit}"},
-		"a name with braces":     {[]*flow.Track{lane(5, "{matter}", "local")}, nil, "｛matter}"},
-		"one body for all":       {[]*flow.Track{lane(5, "甲", "street"), lane(5, "乙", "street")}, nil, "{street.unit}"},
-		"each has named a body":  {[]*flow.Track{lane(5, "甲", "named"), lane(5, "乙", "named")}, nil, "甲所、乙所"},
-		"they only advise":       {[]*flow.Track{lane(5, "甲", "adviser"), lane(5, "乙", "adviser")}, nil, "{first.unit}"},
+		"two units":             {[]*flow.Track{lane(5, "甲", "local"), lane(5, "乙", "local")}, nil, "甲、乙"},
+		"one unit":              {[]*flow.Track{lane(5, "甲", "local")}, nil, "甲"},
+		"at different stages":   {[]*flow.Track{lane(5, "甲", "local"), lane(5, "乙", "second")}, nil, "甲、乙"},
+		"one was cut off":       {[]*flow.Track{lane(1, "甲", "local"), lane(5, "乙", "second")}, nil, "乙"},
+		"no name was kept":      {[]*flow.Track{lane(5, "", "local")}, nil, "{local.unit}"},
+		"a name with braces":    {[]*flow.Track{lane(5, "{matter}", "local")}, nil, "｛matter}"},
+		"one body for all":      {[]*flow.Track{lane(5, "甲", "street"), lane(5, "乙", "street")}, nil, "{street.unit}"},
+		"each has named a body": {[]*flow.Track{lane(5, "甲", "named"), lane(5, "乙", "named")}, nil, "甲所、乙所"},
+		"they only advise": {
+			[]*flow.Track{lane(5, "甲", "adviser"), lane(5, "乙", "adviser")},
+			nil,
+			"{first.unit}",
+		},
 		"advice follows consent": {[]*flow.Track{lane(5, "甲", "local", "adviser"), lane(5, "乙", "adviser")}, nil, "甲"},
 		"no units":               {nil, nil, "{first.unit}"},
-		"a later stage decides":  {[]*flow.Track{lane(5, "甲", "local")}, flow.Values{{Name: "last", Is: "agree"}}, "{last.unit}"},
+		"a later stage decides": {
+			[]*flow.Track{lane(5, "甲", "local")},
+			flow.Values{{Name: "last", Is: "agree"}},
+			"{last.unit}",
+		},
 	} {
 		values, track := first.With(c.later...), &flow.Track{Done: []flow.Done{{Line: "all", Inner: c.lanes}}}
 		issue := cmp.Or(d.NameJointApprovers(l, values, track), l.Issue)

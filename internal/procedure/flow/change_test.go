@@ -41,15 +41,21 @@ func TestAChangeRunsBesideTheOrder(t *testing.T) {
 		change func(d *flow.Definition)
 		flaw   string
 	}{
-		"it goes back":       {func(*flow.Definition) {}, ""},
-		"it ends the case":   {func(d *flow.Definition) { d.Line("resumed").Go = "done" }, ""},
-		"it does neither":    {func(d *flow.Definition) { d.Order = d.Order[:len(d.Order)-1] }, "order.open_end changed"},
+		"it goes back":     {func(*flow.Definition) {}, ""},
+		"it ends the case": {func(d *flow.Definition) { d.Line("resumed").Go = "done" }, ""},
+		"it does neither": {
+			func(d *flow.Definition) { d.Order = d.Order[:len(d.Order)-1] },
+			"order.open_end changed",
+		},
 		"it joins the order": {func(d *flow.Definition) { d.Line("resumed").Go = "month" }, "change month"},
 		"the order leads to it": {
 			func(d *flow.Definition) { d.Stage("review").Answers[1].Then = "changed" },
 			"change changed",
 		},
-		"there is no execution": {func(d *flow.Definition) { flowtest.Remove(d, "running") }, "order.unreachable changed"},
+		"there is no execution": {
+			func(d *flow.Definition) { flowtest.Remove(d, "running") },
+			"order.unreachable changed",
+		},
 		"it moves the case": {
 			func(d *flow.Definition) { d.Stage("changed").Updates = []string{"community"} },
 			"change.updates changed",
@@ -64,7 +70,10 @@ func TestAChangeRunsBesideTheOrder(t *testing.T) {
 			},
 			"change.amount changed",
 		},
-		"it is refused after its update": {func(d *flow.Definition) { flowtest.ApproveChange(d) }, "change.refused confirm"},
+		"it is refused after its update": {
+			func(d *flow.Definition) { flowtest.ApproveChange(d) },
+			"change.refused confirm",
+		},
 		"it is returned, and goes on": {
 			func(d *flow.Definition) { flowtest.ApproveChange(d).Answers[1].Means = flow.MeansReturn },
 			"change.refused confirm",

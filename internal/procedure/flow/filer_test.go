@@ -37,7 +37,10 @@ func TestTheFilerIsTestedByPostAndNeverConsents(t *testing.T) {
 		},
 		"a post with two leaders": {
 			func(d *flow.Definition) {
-				d.Stage("deputy").Who.Leaders = []flow.Leader{leader(procedure.StreetOffice), leader(procedure.StreetOffice)}
+				d.Stage("deputy").Who.Leaders = []flow.Leader{
+					leader(procedure.StreetOffice),
+					leader(procedure.StreetOffice),
+				}
 			},
 			"seat.leaders deputy",
 		},

@@ -18,8 +18,11 @@ func TestFieldsOfLanesAreProven(t *testing.T) {
 		change func(*flow.Definition)
 		flaws  []string
 	}{
-		"as it is":               {func(*flow.Definition) {}, nil},
-		"a total above one unit": {func(d *flow.Definition) { flowtest.AskIf(d, "x", flowtest.Reaches("homes", 30)) }, nil},
+		"as it is": {func(*flow.Definition) {}, nil},
+		"a total above one unit": {
+			func(d *flow.Definition) { flowtest.AskIf(d, "x", flowtest.Reaches("homes", 30)) },
+			nil,
+		},
 		"a total above all": {
 			func(d *flow.Definition) { flowtest.AskIf(d, "x", flowtest.Reaches("homes", 31)) },
 			[]string{"order.unreachable x"},

@@ -96,7 +96,8 @@ func TestAnEndMustFitTheAnswers(t *testing.T) {
 			func(d *flow.Definition) {
 				left, right := flowtest.NewApproval("left"), flowtest.NewWork("right")
 				left.Ask.Answers[1].Then, right.Ask.Answers[0].Then = "", "done"
-				flowtest.Insert(d, "done", flow.Line{Name: "both", Side: []flow.Lane{{[]flow.Line{left}}, {[]flow.Line{right}}}})
+				lanes := []flow.Lane{{Do: []flow.Line{left}}, {Do: []flow.Line{right}}}
+				flowtest.Insert(d, "done", flow.Line{Name: "both", Side: lanes})
 			},
 			[]string{"refusal.ignored left"},
 		},
@@ -110,7 +111,10 @@ func TestAnEndMustFitTheAnswers(t *testing.T) {
 			func(d *flow.Definition) { besideRefusal(d, flowtest.NewPayment("pay")) },
 			[]string{"refusal.ignored right"},
 		},
-		"a lane works while another has refused": {func(d *flow.Definition) { besideRefusal(d, flowtest.NewWork("work")) }, nil},
+		"a lane works while another has refused": {
+			func(d *flow.Definition) { besideRefusal(d, flowtest.NewWork("work")) },
+			nil,
+		},
 		"consent to more time approves nothing": {
 			func(d *flow.Definition) {
 				longer := flowtest.NewApproval("longer")
@@ -152,7 +156,10 @@ func TestAnEndMustFitTheAnswers(t *testing.T) {
 			},
 			[]string{"refusal.uncounted review"},
 		},
-		"a payment in each period": {func(d *flow.Definition) { flowtest.Insert(d, "done", monthly(flowtest.NewPayment("pay"))) }, nil},
+		"a payment in each period": {
+			func(d *flow.Definition) { flowtest.Insert(d, "done", monthly(flowtest.NewPayment("pay"))) },
+			nil,
+		},
 		"twice in one period": {
 			func(d *flow.Definition) {
 				flowtest.Insert(d, "done", monthly(flowtest.NewPayment("pay"), flowtest.NewWork("check")))
@@ -163,7 +170,10 @@ func TestAnEndMustFitTheAnswers(t *testing.T) {
 		"a letter gives consent as its reason": {
 			func(d *flow.Definition) {
 				flowtest.Insert(d, "done", flowtest.NewApproval("second"))
-				flowtest.Insert(d, "rejected", flow.Line{Name: "letter", Issue: &flow.Issue{Title: "告知书", Text: "理由：{review.opinion}"}})
+				flowtest.Insert(d, "rejected", flow.Line{
+					Name:  "letter",
+					Issue: &flow.Issue{Title: "告知书", Text: "理由：{review.opinion}"},
+				})
 				d.Stage("review").Answers[1].Then, d.Stage("second").Answers[1].Then = "letter", "letter"
 			},
 			[]string{"text.reason letter"},
@@ -178,8 +188,11 @@ func TestAnEndMustFitTheAnswers(t *testing.T) {
 func TestAnEarlierFormatIsPublishedWithAWarning(t *testing.T) {
 	t.Parallel()
 	for doubt, change := range map[string]func(*flow.Definition){
-		"consent.missing done":   splitAt2000,
-		"refusal.ignored review": func(d *flow.Definition) { refusalGoesOn(d); d.Stage("review").Answers[1].Answer = "a1" },
+		"consent.missing done": splitAt2000,
+		"refusal.ignored review": func(d *flow.Definition) {
+			refusalGoesOn(d)
+			d.Stage("review").Answers[1].Answer = "a1"
+		},
 		"consent.own review": func(d *flow.Definition) {
 			d.Stage("review").Answers[0].Resident = "同意"
 			refusalGoesOn(d)
@@ -263,8 +276,12 @@ func TestTheFilerNeverGivesTheOnlyConsent(t *testing.T) {
 		recused bool
 	}{
 		"an approval always follows": {flowtest.NewApproval("second"), nil, false},
-		"it may be passed over":      {flowtest.NewApproval("second"), []flow.Test{{Of: "minor", Is: []string{flow.Yes}}}, true},
-		"only work follows":          {flowtest.NewWork("second"), nil, true},
+		"it may be passed over": {
+			flowtest.NewApproval("second"),
+			[]flow.Test{{Of: "minor", Is: []string{flow.Yes}}},
+			true,
+		},
+		"only work follows": {flowtest.NewWork("second"), nil, true},
 	} {
 		d := flowtest.NewApplication()
 		d.Public, d.Starts = false, []procedure.Role{procedure.StreetParty, procedure.StreetOffice}
@@ -321,7 +338,10 @@ func TestACorrectedApplicationIsApprovedAgain(t *testing.T) {
 		then   string
 	}{
 		"by the first who has consented": {func(*flow.Definition) {}, "review"},
-		"work is not repeated":           {func(d *flow.Definition) { flowtest.Insert(d, "review", flowtest.NewWork("sort")) }, "review"},
+		"work is not repeated": {
+			func(d *flow.Definition) { flowtest.Insert(d, "review", flowtest.NewWork("sort")) },
+			"review",
+		},
 		"unless it may pass him over": {
 			func(d *flow.Definition) {
 				flowtest.Insert(d, "review", flowtest.NewWork("sort"))
@@ -343,7 +363,10 @@ func TestACorrectedApplicationIsApprovedAgain(t *testing.T) {
 			},
 			"second",
 		},
-		"the definition says where": {func(d *flow.Definition) { d.Stage("second").Supplement.Then = "second" }, "second"},
+		"the definition says where": {
+			func(d *flow.Definition) { d.Stage("second").Supplement.Then = "second" },
+			"second",
+		},
 	} {
 		d := flowtest.NewApplication()
 		flowtest.Insert(d, "done", flowtest.NewApproval("second"))
@@ -413,8 +436,10 @@ func TestShorthandsAreCheckedWhereTheyAreWritten(t *testing.T) {
 		},
 		"supplement review":   func(d *flow.Definition) { d.Stage("review").Supplement.Then = "done" },
 		"order.open_end last": func(d *flow.Definition) { d.Order = append(d.Order, flowtest.NewWork("last")) },
-		"text.unknown done":   func(d *flow.Definition) { d.Line("done").End.Letter = &flow.ClosingLetter{Text: "{nothing}"} },
-		"seat.nobody shown":   func(d *flow.Definition) { d.Line("shown").Show.Hearing.Who.At = "communities" },
+		"text.unknown done": func(d *flow.Definition) {
+			d.Line("done").End.Letter = &flow.ClosingLetter{Text: "{nothing}"}
+		},
+		"seat.nobody shown": func(d *flow.Definition) { d.Line("shown").Show.Hearing.Who.At = "communities" },
 	} {
 		d := flowtest.NewApplication()
 		d.Stage("review").Supplement = &flow.Supplement{}

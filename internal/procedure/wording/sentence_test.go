@@ -320,8 +320,10 @@ func TestSituationSay(t *testing.T) {
 
 func TestEveryEndHasWords(t *testing.T) {
 	t.Parallel()
-	for _, state := range []procedure.CaseState{procedure.Completed, procedure.Rejected, procedure.Refused, procedure.Withdrawn, procedure.Cancelled, procedure.Revoked,
-		procedure.Lapsed, procedure.Terminated} {
+	for _, state := range []procedure.CaseState{
+		procedure.Completed, procedure.Rejected, procedure.Refused, procedure.Withdrawn,
+		procedure.Cancelled, procedure.Revoked, procedure.Lapsed, procedure.Terminated,
+	} {
 		if s := (Situation{State: state}).Say(); s.Tone != ToneDone || s.Text == "。" {
 			t.Errorf("%s: %+v", state, s)
 		}

@@ -21,9 +21,11 @@ import (
 // Proof is the result of Check.
 type Proof struct {
 	Flaws  []flow.Flaw
-	Ways   []flow.Way  // a few that together cover every answer; none while there are flaws
-	States int         // number of states explored
-	Doubts []flow.Flaw // the warnings: all of Doubts from CheckWithDoubts, but from Check only those that its own search met
+	Ways   []flow.Way // a few that together cover every answer; none while there are flaws
+	States int        // number of states explored
+
+	// Doubts are the warnings: all from CheckWithDoubts, but from Check only those that its own search met.
+	Doubts []flow.Flaw
 }
 
 // Check validates a definition: first its completeness, then every path through it. The ways have the

@@ -47,7 +47,10 @@ func TestPlantedMistakes(t *testing.T) {
 		{"clock.lost dispatch", func(d *flow.Definition) { callback(d).Clocks = nil }},
 		{"clock.lost holding", func(d *flow.Definition) { d.Order = d.Order[1:] }},
 		{"clock.held handle", func(d *flow.Definition) { d.Stage("review").Answers[1].Then = "handle" }},
-		{"clock.held review", func(d *flow.Definition) { d.Stage("review").Within, d.Stage("review").On = nil, "total" }},
+		{
+			"clock.held review",
+			func(d *flow.Definition) { d.Stage("review").Within, d.Stage("review").On = nil, "total" },
+		},
 		{"clock.unknown begin", func(d *flow.Definition) { d.Order[0].Clock.Clock = "other" }},
 		{"clock.unknown callback", func(d *flow.Definition) { callback(d).Clocks[0].Clock = flow.OwnClock }},
 		// Dates
@@ -94,7 +97,10 @@ func TestPlantedMistakes(t *testing.T) {
 		{
 			"then.nowhere callback",
 			func(d *flow.Definition) {
-				flowtest.Insert(d, "done", flow.Line{Name: "both", Side: []flow.Lane{{Do: []flow.Line{flowtest.Ask("inner")}}}})
+				flowtest.Insert(d, "done", flow.Line{
+					Name: "both",
+					Side: []flow.Lane{{Do: []flow.Line{flowtest.Ask("inner")}}},
+				})
 				callback(d).Then = "inner"
 			},
 		},
@@ -122,7 +128,10 @@ func TestPlantedMistakes(t *testing.T) {
 			func(d *flow.Definition) {
 				second := flowtest.Ask("second")
 				second.When = []flow.Test{{Of: "first", Is: []string{"agree"}}}
-				flowtest.Insert(d, "done", flow.Line{Name: "both", Side: []flow.Lane{{Do: []flow.Line{flowtest.Ask("first")}}, {Do: []flow.Line{second}}}})
+				flowtest.Insert(d, "done", flow.Line{
+					Name: "both",
+					Side: []flow.Lane{{Do: []flow.Line{flowtest.Ask("first")}}, {Do: []flow.Line{second}}},
+				})
 			},
 		},
 		{
@@ -130,7 +139,9 @@ func TestPlantedMistakes(t *testing.T) {
 			func(d *flow.Definition) {
 				flowtest.Insert(d, "done", flow.Line{
 					Name: "both",
-					Side: []flow.Lane{{Do: []flow.Line{{Name: "stops", Clock: &flow.Act{Do: flow.Stop, Clock: "total"}}}}},
+					Side: []flow.Lane{
+						{Do: []flow.Line{{Name: "stops", Clock: &flow.Act{Do: flow.Stop, Clock: "total"}}}},
+					},
 				})
 			},
 		},
@@ -157,7 +168,10 @@ func TestPlantedMistakes(t *testing.T) {
 						Do:     []flow.Line{flowtest.Ask("monthly")},
 					},
 				}
-				flowtest.Insert(d, "done", flow.Line{Name: "each", Each: &flow.Each{Of: "places", Do: []flow.Line{every}}})
+				flowtest.Insert(d, "done", flow.Line{
+					Name: "each",
+					Each: &flow.Each{Of: "places", Do: []flow.Line{every}},
+				})
 			},
 		},
 	} {

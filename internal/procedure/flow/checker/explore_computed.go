@@ -78,7 +78,8 @@ func (e *explorer) computedSlot(g *group, f flow.Field, form flow.Values, stage 
 		validated: true,
 		later:     later,
 		computed:  true,
-		optional: (f.Optional && slices.Contains([]flow.Op{flow.OpQuotient, flow.OpAge, flow.OpDays, flow.OpBands}, f.Op()) &&
+		optional: (f.Optional &&
+			slices.Contains([]flow.Op{flow.OpQuotient, flow.OpAge, flow.OpDays, flow.OpBands}, f.Op()) &&
 			!e.d.HasUnmodelledSource(f)) ||
 			(later && len(f.When) > 0),
 	}
@@ -250,8 +251,8 @@ func (g *group) forEachBand(
 				met := known[0]
 				known = known[1:]
 				if g.index(leaf.Of) >= 0 {
-					met = outcome[len(slots)+
-						slices.IndexFunc(g.tests, func(o flow.Test) bool { return canonicalKey(o) == canonicalKey(leaf) })]
+					isLeaf := func(o flow.Test) bool { return canonicalKey(o) == canonicalKey(leaf) }
+					met = outcome[len(slots)+slices.IndexFunc(g.tests, isLeaf)]
 				}
 				holds := met != '?' && (met == '1') != leaf.Not
 				some, surely = some || holds || met == '?', surely || holds
@@ -432,12 +433,13 @@ func (g *group) highestValue(v int, earlier []int64) int64 {
 // usualComputedValue is usualValue for a count of cases or rows, or for a date that an age is computed from; ok
 // is false otherwise.
 func (g *group) usualComputedValue(f flow.Field, earlier []int64) (n int64, ok bool) {
+	isItsAge := func(o flow.Field) bool { return o.Op() == flow.OpAge && o.Computed.Of[0] == f.Name }
 	switch {
 	case f.Op() == flow.OpCases:
 		return 0, true
 	case f.Op() == flow.OpCount:
 		return 3, true
-	case slices.ContainsFunc(g.fields, func(o flow.Field) bool { return o.Op() == flow.OpAge && o.Computed.Of[0] == f.Name }):
+	case slices.ContainsFunc(g.fields, isItsAge):
 		return earlier[0] - flow.CenturyDays*3/5 - 100, true
 	}
 	return 0, false

@@ -229,7 +229,9 @@ func (e *explorer) warnOfMissingSigner(l flow.Line, s state) {
 // warnOfEmptyField warns if a field that was left empty decides at the line l whether the case gets an approval.
 func (e *explorer) warnOfEmptyField(l flow.Line, s state, values flow.Values) {
 	isEmpty := func(name string) bool { return e.isLeftEmpty(name, values) }
-	failsAnyway := func(t flow.Test) bool { return !values.HoldsTest(t) && !slices.ContainsFunc(flow.NamesIn(t), isEmpty) }
+	failsAnyway := func(t flow.Test) bool {
+		return !values.HoldsTest(t) && !slices.ContainsFunc(flow.NamesIn(t), isEmpty)
+	}
 	isUpperLimit := func(t flow.Test) bool { return t.Not && len(t.Is) == 0 && isEmpty(t.Of) }
 	var tests []flow.Test
 	switch asks := slices.ContainsFunc(flow.FlattenLines([]flow.Line{l}), flow.CanConsent); {

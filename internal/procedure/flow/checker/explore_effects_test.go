@@ -128,8 +128,11 @@ func TestEffectsOnTheWayAreWarnedOf(t *testing.T) {
 		"paid first":               {fields: nil, lines: []flow.Line{pay(), first()}, want: "pays.early pay"},
 		"and only its label says so": {
 			fields: nil,
-			lines:  []flow.Line{with(flowtest.NewWork("pay"), func(l *flow.Line) { l.Ask.Answers[0].Label = "已付款" }), head()},
-			want:   "pays.early pay",
+			lines: []flow.Line{
+				with(flowtest.NewWork("pay"), func(l *flow.Line) { l.Ask.Answers[0].Label = "已付款" }),
+				head(),
+			},
+			want: "pays.early pay",
 		},
 		"and the line says why": {
 			fields: nil,
@@ -192,7 +195,11 @@ func TestEffectsOnTheWayAreWarnedOf(t *testing.T) {
 			lines:  []flow.Line{first(), pay()},
 			want:   "pays.amount pay",
 		},
-		"by the payer, within the amount": {fields: spent("pay", "amount"), lines: []flow.Line{first(), pay()}, want: ""},
+		"by the payer, within the amount": {
+			fields: spent("pay", "amount"),
+			lines:  []flow.Line{first(), pay()},
+			want:   "",
+		},
 		"a factor is entered afterwards": {
 			fields: []flow.Field{count, computed(flow.OpProduct, "amount", "count")},
 			lines:  []flow.Line{first(), claim(), pay()},
@@ -214,14 +221,22 @@ func TestEffectsOnTheWayAreWarnedOf(t *testing.T) {
 			want:   "pays.amount pay",
 		},
 		"a private amount is corrected": {
-			fields: []flow.Field{{Name: "sum", Title: "实付", Type: procedure.FieldMoney, Only: []string{"first", "pay"}}},
-			lines:  []flow.Line{first(), with(pay(), func(l *flow.Line) { l.Ask.Supplement = &flow.Supplement{Then: "pay"} })},
-			want:   "pays.amount pay",
+			fields: []flow.Field{
+				{Name: "sum", Title: "实付", Type: procedure.FieldMoney, Only: []string{"first", "pay"}},
+			},
+			lines: []flow.Line{
+				first(),
+				with(pay(), func(l *flow.Line) { l.Ask.Supplement = &flow.Supplement{Then: "pay"} }),
+			},
+			want: "pays.amount pay",
 		},
 		"corrected for the payer": {
 			fields: nil,
-			lines:  []flow.Line{first(), with(pay(), func(l *flow.Line) { l.Ask.Supplement = &flow.Supplement{Then: "pay"} })},
-			want:   "",
+			lines: []flow.Line{
+				first(),
+				with(pay(), func(l *flow.Line) { l.Ask.Supplement = &flow.Supplement{Then: "pay"} }),
+			},
+			want: "",
 		},
 
 		"an optional amount in a tier": {
@@ -261,7 +276,12 @@ func TestEffectsOnTheWayAreWarnedOf(t *testing.T) {
 		},
 		"an amount that is not asked": {
 			fields: []flow.Field{
-				{Name: "cost", Title: "费用", Type: procedure.FieldMoney, When: []flow.Test{{Of: "minor", Is: []string{flow.Yes}}}},
+				{
+					Name:  "cost",
+					Title: "费用",
+					Type:  procedure.FieldMoney,
+					When:  []flow.Test{{Of: "minor", Is: []string{flow.Yes}}},
+				},
 			},
 			lines: []flow.Line{first(), when(head(), large)},
 			want:  "",
@@ -337,8 +357,16 @@ func TestEffectsOnTheWayAreWarnedOf(t *testing.T) {
 		},
 		"it is stopped": {
 			fields: nil,
-			lines:  []flow.Line{clock(flow.Start), first(), flowtest.NewWork("work"), head(), phase, clock(flow.Stop), wait},
-			want:   "",
+			lines: []flow.Line{
+				clock(flow.Start),
+				first(),
+				flowtest.NewWork("work"),
+				head(),
+				phase,
+				clock(flow.Stop),
+				wait,
+			},
+			want: "",
 		},
 		"the case ends with its approval": {fields: nil, lines: []flow.Line{clock(flow.Start), first()}, want: ""},
 		"one that starts later, too": {
@@ -387,8 +415,11 @@ func TestEffectsOnTheWayAreWarnedOf(t *testing.T) {
 		},
 		"a small amount jumps the head": {
 			fields: nil,
-			lines:  []flow.Line{with(when(first(), upTo(limit)), func(l *flow.Line) { l.Ask.Answers[0].Then = "done" }), head()},
-			want:   "",
+			lines: []flow.Line{
+				with(when(first(), upTo(limit)), func(l *flow.Line) { l.Ask.Answers[0].Then = "done" }),
+				head(),
+			},
+			want: "",
 		},
 		"the tier reads a summand": {
 			fields: summed,
@@ -418,8 +449,14 @@ func TestEffectsOnTheWayAreWarnedOf(t *testing.T) {
 		},
 		"a jump reads the estimate": {
 			fields: spent("claim", ""),
-			lines:  []flow.Line{when(flow.Line{Name: "skip", Go: "claim"}, upTo(limit)), head(), claim(), first(), pay()},
-			want:   "tier.amount pay",
+			lines: []flow.Line{
+				when(flow.Line{Name: "skip", Go: "claim"}, upTo(limit)),
+				head(),
+				claim(),
+				first(),
+				pay(),
+			},
+			want: "tier.amount pay",
 		},
 		"the claim is within it": {
 			fields: spent("claim", "amount"),

@@ -93,7 +93,9 @@ func (e *explorer) checkQuotedAnswers(l flow.Line, values flow.Values) {
 		case answer == procedure.Silent:
 			e.addFlaw("text.unknown", "到达本步骤时，%s可能到期未答复，「%s」将无内容",
 				e.d.DisplayName(stage), e.d.DescribeDottedName(name))
-		case slices.ContainsFunc(e.flaws, func(f flow.Flaw) bool { return f.Code == "text.reason" && f.Line == l.Name }):
+		case slices.ContainsFunc(e.flaws, func(f flow.Flaw) bool {
+			return f.Code == "text.reason" && f.Line == l.Name
+		}):
 			// The flaw "text.reason" is already reported for this line, and gives better advice.
 		case part == procedure.PartOpinion && o != nil && !o.Opinion:
 			e.addFlaw("text.unknown",

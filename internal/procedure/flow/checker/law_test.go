@@ -166,7 +166,9 @@ func TestNoWayRoundTheLaw(t *testing.T) {
 			template: "fund",
 			name:     "defeat ends the case at once",
 			says:     kept,
-			change:   func(d *flow.Definition) { d.Line("few_ayes").Go, d.Line("few_ayes").End = "", d.Line("dropped").End },
+			change: func(d *flow.Definition) {
+				d.Line("few_ayes").Go, d.Line("few_ayes").End = "", d.Line("dropped").End
+			},
 		},
 		{
 			template: "fund",
@@ -184,8 +186,18 @@ func TestNoWayRoundTheLaw(t *testing.T) {
 			change:   moveLine("few_councillors", "record"),
 		},
 		{template: "fund", name: "vote skipped", says: "不得绕过", change: shortcut("shortlist", "review")},
-		{template: "fund", name: "no notice", says: kept, change: func(d *flow.Definition) { flowtest.Remove(d, "summons") }},
-		{template: "fund", name: "no wait", says: kept, change: func(d *flow.Definition) { flowtest.Remove(d, "until_vote") }},
+		{
+			template: "fund",
+			name:     "no notice",
+			says:     kept,
+			change:   func(d *flow.Definition) { flowtest.Remove(d, "summons") },
+		},
+		{
+			template: "fund",
+			name:     "no wait",
+			says:     kept,
+			change:   func(d *flow.Definition) { flowtest.Remove(d, "until_vote") },
+		},
 		{template: "fund", name: "notice skipped", says: "不得绕过", change: shortcut("convene", "until_vote")},
 		{template: "fund", name: "notice after the wait", says: "不足法定天数", change: moveLine("summons", "count")},
 		{
@@ -221,7 +233,10 @@ func TestNoWayRoundTheLaw(t *testing.T) {
 			template: "fund",
 			name:     "numbers skipped",
 			says:     "不得绕过",
-			change:   func(d *flow.Definition) { shortcut("count", "")(d); d.Stage("count").Answers[1].SkipsForm = true },
+			change: func(d *flow.Definition) {
+				shortcut("count", "")(d)
+				d.Stage("count").Answers[1].SkipsForm = true
+			},
 		},
 		{
 			template: "fund",
@@ -262,7 +277,8 @@ func TestNoWayRoundTheLaw(t *testing.T) {
 			name:     "wait for an hour",
 			says:     kept,
 			change: func(d *flow.Definition) {
-				d.Line("until_vote").Wait.Until, d.Line("until_vote").Wait.For = "", &flow.Period{N: 1, Unit: calendar.Hour}
+				d.Line("until_vote").Wait.Until = ""
+				d.Line("until_vote").Wait.For = &flow.Period{N: 1, Unit: calendar.Hour}
 			},
 		},
 		{
@@ -348,7 +364,10 @@ func TestNoWayRoundTheLaw(t *testing.T) {
 			says:     "不得置于",
 			change: func(d *flow.Definition) {
 				shown := *d.Line("resolution")
-				*d.Line("resolution") = flow.Line{Name: "both", Side: []flow.Lane{{Do: []flow.Line{shown}}, {Do: []flow.Line{flowtest.Ask("more")}}}}
+				*d.Line("resolution") = flow.Line{
+					Name: "both",
+					Side: []flow.Lane{{Do: []flow.Line{shown}}, {Do: []flow.Line{flowtest.Ask("more")}}},
+				}
 				shortcut("more", "record")(d)
 			},
 		},
@@ -484,7 +503,9 @@ func TestLawfulChangesPass(t *testing.T) {
 		"review before the vote":   moveLine("review", "convene"),
 		"back to the beginning":    shortcut("inquorate", "allot"),
 		"accounts shown again":     shortcut("audit", "claim"),
-		"stages removed":           func(d *flow.Definition) { flowtest.Remove(d, "call", "record", "to_society", "witness_signs") },
+		"stages removed": func(d *flow.Definition) {
+			flowtest.Remove(d, "call", "record", "to_society", "witness_signs")
+		},
 		"a meeting of its own": func(d *flow.Definition) {
 			addMeeting("楼长会")(d)
 			quorum := &d.Line("few_councillors").When

@@ -85,7 +85,8 @@ func TestFlawsOfAVote(t *testing.T) {
 		},
 		"more ayes than votes": {
 			func(d *flow.Definition) {
-				flowtest.AskIf(d, "x", flowtest.Reaches("vote.agreed", 10), flowtest.Not(flowtest.Reaches("vote.cast", 10)))
+				flowtest.AskIf(d, "x",
+					flowtest.Reaches("vote.agreed", 10), flowtest.Not(flowtest.Reaches("vote.cast", 10)))
 			},
 			"order.unreachable x",
 		},

@@ -44,17 +44,38 @@ func TestTheDeclarationOfAPaymentIsChecked(t *testing.T) {
 		change func(d *flow.Definition, pay *flow.Stage)
 		want   string
 	}{
-		"as it is":            {func(*flow.Definition, *flow.Stage) {}, ""},
-		"no bank":             {func(_ *flow.Definition, s *flow.Stage) { s.Payment.Bank = "" }, "pays.bank pay"},
-		"an unknown end":      {func(_ *flow.Definition, s *flow.Stage) { s.Payment.Until = []string{"x"} }, "payment.field pay"},
-		"a sum as the bank":   {func(_ *flow.Definition, s *flow.Stage) { s.Payment.Bank = "cost" }, "payment.field pay"},
-		"no paying answer":    {func(_ *flow.Definition, s *flow.Stage) { s.Answers[0].Pays = false }, "payment.answer pay"},
-		"it also advises":     {func(_ *flow.Definition, s *flow.Stage) { s.Advises = true }, "payment.advises pay"},
-		"a text as amount":    {func(_ *flow.Definition, s *flow.Stage) { s.Payment.Amount = "firm" }, "payment.field pay"},
-		"an unknown limit":    {func(_ *flow.Definition, s *flow.Stage) { s.Payment.Limit = "gone" }, "payment.field pay"},
-		"an amount as payee":  {func(_ *flow.Definition, s *flow.Stage) { s.Payment.Payees[0] = "cost" }, "payment.field pay"},
-		"no amount":           {func(_ *flow.Definition, s *flow.Stage) { s.Payment.Amount = "" }, "pays.unnamed pay"},
-		"not the tier's sum":  {func(_ *flow.Definition, s *flow.Stage) { s.Payment.Amount = "other" }, "tier.amount pay"},
+		"as it is": {func(*flow.Definition, *flow.Stage) {}, ""},
+		"no bank":  {func(_ *flow.Definition, s *flow.Stage) { s.Payment.Bank = "" }, "pays.bank pay"},
+		"an unknown end": {
+			func(_ *flow.Definition, s *flow.Stage) { s.Payment.Until = []string{"x"} },
+			"payment.field pay",
+		},
+		"a sum as the bank": {
+			func(_ *flow.Definition, s *flow.Stage) { s.Payment.Bank = "cost" },
+			"payment.field pay",
+		},
+		"no paying answer": {
+			func(_ *flow.Definition, s *flow.Stage) { s.Answers[0].Pays = false },
+			"payment.answer pay",
+		},
+		"it also advises": {func(_ *flow.Definition, s *flow.Stage) { s.Advises = true }, "payment.advises pay"},
+		"a text as amount": {
+			func(_ *flow.Definition, s *flow.Stage) { s.Payment.Amount = "firm" },
+			"payment.field pay",
+		},
+		"an unknown limit": {
+			func(_ *flow.Definition, s *flow.Stage) { s.Payment.Limit = "gone" },
+			"payment.field pay",
+		},
+		"an amount as payee": {
+			func(_ *flow.Definition, s *flow.Stage) { s.Payment.Payees[0] = "cost" },
+			"payment.field pay",
+		},
+		"no amount": {func(_ *flow.Definition, s *flow.Stage) { s.Payment.Amount = "" }, "pays.unnamed pay"},
+		"not the tier's sum": {
+			func(_ *flow.Definition, s *flow.Stage) { s.Payment.Amount = "other" },
+			"tier.amount pay",
+		},
 		"one amount, twice":   {payAgain("cost"), "pays.again rest"},
 		"two amounts in turn": {payAgain("other"), ""},
 		"a hidden amount": {func(d *flow.Definition, s *flow.Stage) {
@@ -71,7 +92,10 @@ func TestTheDeclarationOfAPaymentIsChecked(t *testing.T) {
 			d.Field("other").At = "pay"
 			s.Payment.Amount = "other"
 		}, "pays.amount pay"},
-		"the payer enters another amount": {func(d *flow.Definition, _ *flow.Stage) { d.Field("other").At = "pay" }, ""},
+		"the payer enters another amount": {
+			func(d *flow.Definition, _ *flow.Stage) { d.Field("other").At = "pay" },
+			"",
+		},
 		"a cashier who does not pay": {func(_ *flow.Definition, s *flow.Stage) {
 			s.Payment, s.Answers[0].Pays = nil, false
 		}, "pays.undeclared pay"},

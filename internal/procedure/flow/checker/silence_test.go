@@ -63,14 +63,20 @@ func TestSilenceIsFollowedToItsOutcome(t *testing.T) {
 			consent: true,
 		},
 		"lanes": {
-			change:  then(flow.Line{Name: "both", Side: []flow.Lane{{Do: []flow.Line{approval("a")}}, {Do: []flow.Line{approval("b")}}}}),
+			change: then(flow.Line{
+				Name: "both",
+				Side: []flow.Lane{{Do: []flow.Line{approval("a")}}, {Do: []flow.Line{approval("b")}}},
+			}),
 			silence: flow.Onward,
 			consent: true,
 		},
 		"not the first answer": {change: referring, silence: "done", consent: true},
 		"an end of its own": {
 			change: func(d *flow.Definition) {
-				d.Order = append(d.Order, flow.Line{Name: "tacit", End: &flow.End{State: procedure.Completed, Text: "视为同意"}})
+				d.Order = append(d.Order, flow.Line{
+					Name: "tacit",
+					End:  &flow.End{State: procedure.Completed, Text: "视为同意"},
+				})
 			},
 			silence: "tacit",
 			consent: true,

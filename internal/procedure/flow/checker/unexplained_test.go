@@ -23,7 +23,10 @@ func TestWarnings_AResidentWouldNotLearnWhyHeIsRefused(t *testing.T) {
 		"a hearing": {func(d *flow.Definition) {
 			d.Stage("review").Answers[1].Told = true
 			hearing := &flow.Hearing{Who: d.Stage("review").Who, Refuses: "rejected"}
-			flowtest.Insert(d, "done", flow.Line{Name: "posted", Show: &flow.Notice{Title: "公示", Text: "予以公示。", Hearing: hearing}})
+			flowtest.Insert(d, "done", flow.Line{
+				Name: "posted",
+				Show: &flow.Notice{Title: "公示", Text: "予以公示。", Hearing: hearing},
+			})
 		}, true},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -94,8 +94,13 @@ func TestMigrate(t *testing.T) {
 		at            string
 		again         bool
 	}{
-		"the same version":  {lines: twoLines, passed: []flow.Result{agreed}, change: same, at: "b"},
-		"an approval ahead": {lines: twoLines, passed: []flow.Result{agreed}, change: add("done", flowtest.Ask("x")), at: "b"},
+		"the same version": {lines: twoLines, passed: []flow.Result{agreed}, change: same, at: "b"},
+		"an approval ahead": {
+			lines:  twoLines,
+			passed: []flow.Result{agreed},
+			change: add("done", flowtest.Ask("x")),
+			at:     "b",
+		},
 		"an approval behind": {
 			lines:   twoLines,
 			passed:  []flow.Result{agreed},
@@ -206,9 +211,17 @@ func TestMigrate(t *testing.T) {
 			change: func(d *flow.Definition) { d.Order[0].Name = "line2" },
 			at:     "line2",
 		},
-		"a running wait is removed": {lines: []flow.Line{wait, flowtest.Ask("b")}, change: drop("pause"), refusal: "新版已删除该步骤"},
+		"a running wait is removed": {
+			lines:   []flow.Line{wait, flowtest.Ask("b")},
+			change:  drop("pause"),
+			refusal: "新版已删除该步骤",
+		},
 
-		"a running vote": {lines: []flow.Line{vote, flowtest.Ask("b")}, change: add("b", flowtest.Ask("x")), at: "vote"},
+		"a running vote": {
+			lines:  []flow.Line{vote, flowtest.Ask("b")},
+			change: add("b", flowtest.Ask("x")),
+			at:     "vote",
+		},
 		"a running vote has another rule": {
 			lines:   []flow.Line{vote, flowtest.Ask("b")},
 			refusal: "新版修改了该步骤",
@@ -379,7 +392,10 @@ func TestMigrateChecksTheForm(t *testing.T) {
 			change:  func(d *flow.Definition) { d.Field("sort").Only = []string{"a"} },
 			refusal: "改为保密字段",
 		},
-		"a field becomes public": {change: func(d *flow.Definition) { d.Field("phone").Only = nil }, refusal: "查看范围将扩大"},
+		"a field becomes public": {
+			change:  func(d *flow.Definition) { d.Field("phone").Only = nil },
+			refusal: "查看范围将扩大",
+		},
 		"another stage reads it": {
 			change: func(d *flow.Definition) { d.Field("phone").Only = []string{"a", "b"} },
 			note:   "在「b」可查看保密的「电话」",

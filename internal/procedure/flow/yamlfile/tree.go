@@ -267,7 +267,8 @@ func slotOfMember(
 	slot.owner = owner
 	isEmbedded := len(f.Index) != 1 // the numbers of an embedded ratio are no amounts
 	switch {
-	case owner == reflect.TypeFor[flow.Computed]() || owner == reflect.TypeFor[flow.Band](): // a band's value is one of the field
+	case owner == reflect.TypeFor[flow.Computed]() || owner == reflect.TypeFor[flow.Band]():
+		// A band's value is one of the field.
 		slot.money, slot.places = at.money, at.places
 	case of != nil && !isEmbedded:
 		slot.money = isMoney(string(of.Type))

@@ -91,9 +91,7 @@ for (const size of ["wide", "phone"]) {
   it(`shows the posts that a staff table gives (${size})`, () =>
     at.visit(size, async (page) => {
       await enter(page, "admin.shui", "/admin/staff");
-      await page
-        .getByLabel("人员表文件")
-        .setInputFiles(fromRoot("internal/staff/testdata/staff-as-written.xlsx"));
+      await page.getByLabel("人员表文件").setInputFiles(fromRoot("internal/staff/testdata/staff-as-written.xlsx"));
       await page.getByRole("columnheader", { name: "导入后的岗位" }).waitFor();
       await shot(page, `import-staff-${size}`);
     }));

@@ -140,7 +140,7 @@ func (b *NoticeBoard) addEvent(m procedure.Moment, _ any) error {
 	case n.Corrects != "":
 		b.corrected[n.Notice] = n.Corrects
 	case m.Actor.IsSystem():
-		b.Notices = append(b.Notices, procedure.PostedNotice{m, n.Recorded(m.Event)})
+		b.Notices = append(b.Notices, procedure.PostedNotice{Moment: m, Posted: n.Recorded(m.Event)})
 	default:
 		b.addCopy(n)
 	}

@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"gongzhi/internal/polls/consent"
+	"gongzhi/internal/record"
+	"gongzhi/internal/slicex"
 	"gongzhi/internal/store/stores"
 )
 
@@ -116,6 +118,14 @@ other, for six people who see much or little; every list also one page further. 
 	})
 }
 
+// findOpenCases returns the open cases that a person sees. The copies of closed cases have no record to show.
+func findOpenCases(ctx context.Context, u *user) (things, error) {
+	var list record.Page[record.Case]
+	err := u.Get(ctx, "/cases?limit=200&open=true", &list)
+	numbers := slicex.Map(list.Items, func(c record.Case) string { return url.PathEscape(c.Number) })
+	return things{"{case}": numbers}, err
+}
+
 // readDistrict starts the product and has six people look at their pages.
 func (p *place) readDistrict(ctx context.Context, st *stores.Store) (measured []look, err error) {
 	staff := append(slices.Clone(districtLists), districtTotal, districtSearch)
@@ -134,7 +144,7 @@ func (p *place) readDistrict(ctx context.Context, st *stores.Store) (measured []
 			{"dj-0101.community-director", staff}, {"dj-b9.department-clerk", staff},
 			{"dj-b3.supervision", []page{monitoringTable}},
 		} {
-			seen, err := p.read(ctx, s.base, reader.login, reader.pages, findThings)
+			seen, err := p.read(ctx, s.base, reader.login, reader.pages, findOpenCases)
 			if err != nil {
 				return err
 			}
